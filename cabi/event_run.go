@@ -54,7 +54,7 @@ func shim_go_event_run(
 	}
 	signals.catchDuring(w.ofRun, func() { w.waitForRun(context.Background()) })
 	*failed = C.int64_t(w.failed)
-	flags, err := w.result(nil)
+	flags, err := w.result()
 	if err != nil {
 		return report(err)
 	}

@@ -74,10 +74,7 @@ func (w *serviceWait) run(ctx context.Context) {
 	case C.EB_EVENT_UNTIL_STOPPED:
 		w.stopped = w.service.StopAndWait(ctx, limited, w.caller)
 	case C.EB_EVENT_UNTIL_DRAINED:
-		w.stopped = w.service.Drain(ctx, limited, w.caller)
-		if w.service.drainFails {
-			w.err = w.stopped.Err
-		}
+		w.err = w.service.Drain(ctx, limited, w.caller)
 	case C.EB_EVENT_UNTIL_IDLE:
 		w.failure, w.err = w.service.WaitIdle(ctx, w.caller)
 	case C.EB_EVENT_UNTIL_ENDED:
@@ -89,11 +86,9 @@ func (w *serviceWait) run(ctx context.Context) {
 	}
 }
 
-// result returns the result of a wait that is over. Only the first call gets the entry.
-func (w *serviceWait) result(log *C.eb_log) (flags int64, err error) {
-	if !w.reported.Swap(true) {
-		putEntry(log, w.stopped.Entry)
-	}
+// result returns the result of a wait that is over.
+func (w *serviceWait) result() (flags int64, err error) {
+	w.reported.Store(true)
 	var crash *service.Crash
 	switch {
 	case w.failure != nil && errors.Is(w.failure.Err, broker.ErrTimedOut): // the caller has no exception for it
@@ -107,9 +102,6 @@ func (w *serviceWait) result(log *C.eb_log) (flags int64, err error) {
 	}
 	if w.stopped.GaveUp {
 		flags |= C.EB_EVENT_GAVE_UP
-	}
-	if w.stopped.NotIdle {
-		flags |= C.EB_EVENT_NOT_IDLE
 	}
 	return flags, w.err
 }
@@ -145,7 +137,7 @@ func (w *serviceWait) Close() error {
 
 //export shim_go_event_service_wait
 func shim_go_event_service_wait(
-	handle, thread C.uint64_t, until, timeout C.int64_t, caller C.uint64_t, delivery C.int64_t, log *C.eb_log,
+	handle, thread C.uint64_t, until, timeout C.int64_t, caller C.uint64_t, delivery C.int64_t, _ *C.eb_log,
 ) C.int64_t {
 	return callEntry(handle, func(e *entry, s *eventService) (int64, error) {
 		w, err := newServiceWait(s, thread, until, timeout, caller, delivery)
@@ -153,7 +145,7 @@ func shim_go_event_service_wait(
 			return 0, err
 		}
 		w.run(e.open)
-		flags, err := w.result(log)
+		flags, err := w.result()
 		return flags, cmp.Or(err, w.Close())
 	})
 }
@@ -203,7 +195,7 @@ func shim_go_event_waiter_check(handle C.uint64_t) C.int64_t {
 }
 
 //export shim_go_event_waiter_wait
-func shim_go_event_waiter_wait(handle C.uint64_t, slice C.int64_t, log *C.eb_log) C.int64_t {
+func shim_go_event_waiter_wait(handle C.uint64_t, slice C.int64_t, _ *C.eb_log) C.int64_t {
 	return callEntry(handle, func(e *entry, w *serviceWait) (int64, error) {
 		return within(e.open, "slice", slice, func(ctx context.Context) (int64, error) {
 			_ = w.Wait(ctx)
@@ -213,7 +205,7 @@ func shim_go_event_waiter_wait(handle C.uint64_t, slice C.int64_t, log *C.eb_log
 			if !w.isOver() {
 				return C.EB_EVENT_AGAIN, nil
 			}
-			return w.result(log)
+			return w.result()
 		})
 	})
 }

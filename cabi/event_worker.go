@@ -233,13 +233,11 @@ func shim_go_event_join_with(
 	})
 }
 
+// orders has the omitted order at 0.
 var orders = []event.Order{C.EB_EVENT_BY_PARTITION: event.ByPartition, C.EB_EVENT_BY_KEY: event.ByKey}
 
 // readOrder converts an unknown number to its digits, which the broker refuses.
 func readOrder(order C.int64_t) event.Order {
-	if order == C.EB_EVENT_DEFAULT_ORDER {
-		return ""
-	}
 	if order < 0 || int(order) >= len(orders) {
 		return event.Order(strconv.Itoa(int(order)))
 	}

@@ -87,7 +87,7 @@
         <resources>
             <resource>
                 <directory>${project.build.directory}/native</directory>
-                <includes><include>*/libeventbroker.so.1</include><include>*/eventbroker-1.dll</include></includes>
+                <includes><include>*/libeventbroker.so.2</include><include>*/eventbroker-2.dll</include></includes>
                 <targetPath>io/github/eventbroker</targetPath>
             </resource>
             <resource>
@@ -173,7 +173,7 @@
             <plugin>
                 <artifactId>maven-source-plugin</artifactId>
                 <version>3.4.0</version>
-                <configuration><excludes><exclude>**/*.so.1</exclude><exclude>**/*.dll</exclude></excludes></configuration>
+                <configuration><excludes><exclude>**/*.so.2</exclude><exclude>**/*.dll</exclude></excludes></configuration>
                 <executions><execution><goals><goal>jar-no-fork</goal></goals></execution></executions>
             </plugin>
             <plugin>

@@ -39,7 +39,7 @@ _MORE_MEMORY = {"GOGC": "800", "GOMEMLIMIT": "512MiB"}
 class _Target:
     """The system that a wheel is for. This class is Linux, and the others say what differs."""
 
-    library = "libeventbroker.so.1"
+    library = "libeventbroker.so.2"
     accelerator = "_accel.abi3.so"
     program = "eventbroker"
     build_folder = "build/lib"  # where the package looks for the library in a checkout
@@ -70,7 +70,7 @@ class _Target:
 
 
 class _Windows(_Target):
-    library = "eventbroker-1.dll"
+    library = "eventbroker-2.dll"
     accelerator = "_accel.pyd"
     program = "eventbroker.exe"
     build_folder = "build/windows/lib"

@@ -115,7 +115,7 @@ func TestWithoutWaiting(t *testing.T) {
 		must(b.Send(t.Context(), "t", "x", event.SendOptions{Delay: time.Minute}))
 		require.NoError(t, s.WaitIdle(ctx), "a service ignores the wish")
 		must(b.Send(t.Context(), "t", "x", event.SendOptions{Delay: time.Minute}))
-		_, err := s.DrainOrFail(ctx)
+		err := s.Drain(ctx)
 		require.NoError(t, err)
 		assert.Zero(t, group(b).Partitions[0].Lag+group(b).Partitions[1].Lag)
 		for _, err := range b.Consume(ctx, "t", "g", event.ConsumeOptions{Timeout: time.Second}) {

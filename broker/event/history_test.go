@@ -103,7 +103,7 @@ func TestHistory_ItsTimeBeginsWhenARecordIsSettled(t *testing.T) {
 			time.Sleep(1505 * time.Millisecond)
 			assert.Equal(t, 100, s.kept())
 			assert.Len(t, must(s.Peek("t", "", 0, 0, 200)), 150)
-			must(service.DrainOrFail(t.Context()))
+			require.NoError(t, service.Drain(t.Context()))
 			assert.Equal(t, 101, s.kept())
 			time.Sleep(1002 * time.Millisecond)
 			assert.Zero(t, s.kept())

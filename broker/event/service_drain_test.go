@@ -2,6 +2,7 @@ package event
 
 import (
 	"context"
+	"errors"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -36,12 +37,12 @@ func TestDrain_ReturnsWhyTheServiceHasFailed(t *testing.T) {
 		"a new group is idle":          {replaceTopic, nothing, broker.ErrInvalidArgument},
 		"the topic was deleted before": {deleteTopic, nothing, nil},
 		"the group was deleted before": {deleteGroup, nothing, nil},
-		"the broker is closed":         {nothing, closeBroker, nil},
-		"the time is over":             {nothing, nothing, nil},
+		"the broker is closed":         {nothing, closeBroker, broker.ErrClosed},
+		"the time is over":             {nothing, nothing, context.DeadlineExceeded},
 	} {
 		t.Run(name, func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
-				log := logged(t)
+				logged(t)
 				b := newTopic(t, 1)
 				s := serve(t, b, func(context.Context, *HeldRecord) error { return errNo },
 					ServeOptions{Member: "m", Backoff: time.Hour})
@@ -56,15 +57,12 @@ func TestDrain_ReturnsWhyTheServiceHasFailed(t *testing.T) {
 				ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 				defer cancel()
 
-				late, err := s.DrainOrFail(ctx)
-				assert.Empty(t, late)
+				err := s.Drain(ctx)
 				require.ErrorIs(t, err, tc.want)
-				if err != nil {
+				if errors.Is(err, broker.ErrInvalidArgument) {
 					assert.Equal(t, err, s.Wait(t.Context()))
 				}
-				time.Sleep(time.Second)
-				synctest.Wait()
-				assert.Contains(t, log.String(), "service stops before its group is idle")
+				time.Sleep(time.Second) // for the action
 			})
 		})
 	}

@@ -65,7 +65,7 @@ func TestLog_SumsUpAnOutage(t *testing.T) {
 		assert.Equal(t, 12, strings.Count(text.String(), " stack="))
 		assert.Regexp(t, `another cause.* stack=`, text.String())
 		assert.Contains(t, text.String(), `lines=1399 dead_letters=0 last_error="panic: outage`)
-		s.Drain(t.Context())
+		require.NoError(t, s.Drain(t.Context()))
 	})
 	log := text.String()
 	assert.Equal(t, 202, strings.Count(log, "then=retry"))

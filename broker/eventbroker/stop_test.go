@@ -146,7 +146,7 @@ func TestStop_EndsIfAHandlerWaitsInAnotherBroker(t *testing.T) {
 	}
 	p := openPipeline(t, "memory:", filepath.Join(t.TempDir(), "mails.db"))
 	p.startSending(t, false)
-	require.Empty(t, p.billing.Drain(t.Context()))
+	require.NoError(t, p.billing.Drain(t.Context()))
 	p.checkBilled(t, 1)
 
 	p = openPipeline(t, "memory:", "memory:")

@@ -38,6 +38,6 @@ func benchmarkService(b *testing.B, batch int, o event.ServeOptions) {
 			must(events.SendMany(ctx, "t", records[i%1000:][:batch], event.SendManyOptions{Timeout: event.Forever}))
 		}
 	}
-	_, err := s.DrainOrFail(ctx)
+	err := s.Drain(ctx)
 	require.NoError(b, err)
 }

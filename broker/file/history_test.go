@@ -200,7 +200,7 @@ func TestResume_WakesTheWorkersOfAnotherConnection(t *testing.T) {
 		eventually(t, "the first attempt", func() bool { return must(operator.Inspect("t")).Groups[0].Failed == 1 })
 		drained := make(chan error, 1)
 		go func() {
-			_, err := s.DrainOrFail(t.Context())
+			err := s.Drain(t.Context())
 			drained <- err
 		}()
 		must(operator.Pause("t", "g"))

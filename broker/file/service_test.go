@@ -36,7 +36,7 @@ func TestDrain_FailsIfOnlyDamageIsLeft(t *testing.T) {
 		fillPartitions(b, 2, event.SendOptions{})
 	}))
 	s, _ := serveLogged(t, b, succeed)
-	_, err := s.DrainOrFail(t.Context())
+	err := s.Drain(t.Context())
 	require.ErrorIs(t, err, broker.ErrDamaged)
 	assert.ErrorContains(t, err, remote.DamageAdvice(false))
 	assert.Equal(t, err, s.Wait(t.Context()))
@@ -52,7 +52,7 @@ func TestDrain_FailsIfAnotherConnectionDeletesTheTopic(t *testing.T) {
 	must(b.Send(t.Context(), "t", "later", event.SendOptions{Delay: time.Hour}))
 	drained := make(chan error)
 	go func() {
-		_, err := s.DrainOrFail(t.Context())
+		err := s.Drain(t.Context())
 		drained <- err
 	}()
 	eventually(t, "the drain waits", func() bool { return log.count("drain waits") > 0 })

@@ -20,14 +20,14 @@ func TestFindSystem_NamesAnUnsupportedSystem(t *testing.T) {
 func TestPrepareWindows_ExportsOnlyFunctions(t *testing.T) {
 	sources, work := t.TempDir(), filepath.Join(t.TempDir(), "a b")
 	require.NoError(t, os.Mkdir(work, 0o777))
-	require.NoError(t, os.WriteFile(filepath.Join(sources, "symbols.txt"), []byte("EB_1\r\neb_a@@EB_1\r\n"), 0o666))
+	require.NoError(t, os.WriteFile(filepath.Join(sources, "symbols.txt"), []byte("EB_2\r\neb_a@@EB_2\r\n"), 0o666))
 	flags, err := prepareWindows(sources, work, nil)
 	require.NoError(t, err)
 	names := filepath.Join(work, "eventbroker.def")
 	assert.Contains(t, flags, " '"+names+"' ")
 	definition, err := os.ReadFile(names)
 	require.NoError(t, err)
-	assert.Equal(t, "LIBRARY eventbroker-1.dll\nEXPORTS\neb_a\n", string(definition))
+	assert.Equal(t, "LIBRARY eventbroker-2.dll\nEXPORTS\neb_a\n", string(definition))
 }
 
 func TestCheckPath(t *testing.T) {

@@ -75,15 +75,15 @@ func TestPythonConstants(t *testing.T) {
 #define EB_VERSION "1.0"
 #define EB_FILE (UINT64_C(1) << 3)
 #define EB_NOW INT64_MIN
-enum eb_event_order { EB_EVENT_BY_PARTITION = 0, EB_EVENT_BY_KEY = 1 };`)
+enum eb_event_order { EB_EVENT_BY_PARTITION = 1, EB_EVENT_BY_KEY = 2 };`)
 	require.NoError(t, err)
 	assert.Equal(t, pythonConstantsHead+`FILE = 8
 NOW = -9223372036854775808
 
 # enum eb_event_order
-EVENT_BY_PARTITION = 0
-EVENT_BY_KEY = 1
-ORDER_NAMES: Final = ("partition", "key")
+EVENT_BY_PARTITION = 1
+EVENT_BY_KEY = 2
+ORDER_NAMES: Final = ("", "partition", "key")
 
 # seconds, from broker/event/service
 SIGNAL_REPEAT: float = 1
@@ -95,7 +95,7 @@ func TestUnknownConstantsAreRefused(t *testing.T) {
 	for code, problem := range map[string]string{
 		"#define EB_SUM (1 + 2)":                       `EB_SUM has the value "(1 + 2)"`,
 		"enum eb_counted { EB_FIRST };":                `eb_counted: EB_FIRST has the value ""`,
-		"enum eb_event_order { EB_EVENT_BY_KEY = 1 };": "EB_EVENT_BY_KEY is 1, but ORDER_NAMES needs it to be 0",
+		"enum eb_event_order { EB_EVENT_BY_KEY = 2 };": "EB_EVENT_BY_KEY is 2, but ORDER_NAMES needs it to be 1",
 	} {
 		_, err := pythonConstants(code)
 		assert.ErrorContains(t, err, problem)

@@ -22,15 +22,17 @@ if TYPE_CHECKING:
 type nameTuple struct {
 	name   string // in Python
 	prefix string // of each member; it is left out
+
+	startsEmpty bool // 0 means omitted, and has the empty name
 }
 
 // nameTuples has the enums whose members Python's users see as strings, by the name of the enum.
 var nameTuples = map[string]nameTuple{
-	"eb_cause":             {"CAUSE_NAMES", "EB_CAUSE_"},
-	"eb_event_order":       {"ORDER_NAMES", "EB_EVENT_BY_"},
-	"eb_event_outcome":     {"OUTCOME_NAMES", "EB_EVENT_"},
-	"eb_pubsub_dispatcher": {"DISPATCHER_NAMES", "EB_PUBSUB_"},
-	"eb_pubsub_policy":     {"POLICY_NAMES", "EB_PUBSUB_"},
+	"eb_cause":             {"CAUSE_NAMES", "EB_CAUSE_", false},
+	"eb_event_order":       {"ORDER_NAMES", "EB_EVENT_BY_", true},
+	"eb_event_outcome":     {"OUTCOME_NAMES", "EB_EVENT_", false},
+	"eb_pubsub_dispatcher": {"DISPATCHER_NAMES", "EB_PUBSUB_", false},
+	"eb_pubsub_policy":     {"POLICY_NAMES", "EB_PUBSUB_", false},
 }
 
 // pythonConstants returns a module with the macros and enums of a header without comments, and with the durations
@@ -71,9 +73,12 @@ func writePythonNumbers(out *strings.Builder, numbers []namedNumber) {
 // writePythonNames writes the tuple. The index of each name is the value of its member.
 func writePythonNames(out *strings.Builder, tuple nameTuple, members []namedNumber) error {
 	var names []string
-	for i, m := range members {
-		if m.value != int64(i) {
-			return fmt.Errorf("%s is %d, but %s needs it to be %d", m.name, m.value, tuple.name, i)
+	if tuple.startsEmpty {
+		names = append(names, `""`)
+	}
+	for _, m := range members {
+		if m.value != int64(len(names)) {
+			return fmt.Errorf("%s is %d, but %s needs it to be %d", m.name, m.value, tuple.name, len(names))
 		}
 		name := strings.ToLower(strings.TrimPrefix(m.name, tuple.prefix))
 		names = append(names, fmt.Sprintf("%q", name))

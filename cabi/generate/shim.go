@@ -100,9 +100,9 @@ func (p param) alignment() int {
 
 // symbols returns what `nm -D` lists for the library.
 func symbols(functions []function) string {
-	names := []string{"EB_1"}
+	names := []string{"EB_2"}
 	for _, f := range functions {
-		names = append(names, f.name+"@@EB_1")
+		names = append(names, f.name+"@@EB_2")
 	}
 	slices.Sort(names)
 	return strings.Join(names, "\n") + "\n"

@@ -80,10 +80,10 @@ static int orders_by_key(int64_t flags, int64_t order) {
     return is_by_key;
 }
 
-static void test_the_order_0_is_omitted_only_with_defaults(void) {
+static void test_only_the_order_0_is_omitted(void) {
     CHECK(orders_by_key(0, 0));
-    CHECK(!orders_by_key(EB_EVENT_NO_DEFAULTS, 0));
-    CHECK(orders_by_key(EB_EVENT_NO_DEFAULTS, EB_EVENT_DEFAULT_ORDER));
+    CHECK(orders_by_key(EB_EVENT_NO_DEFAULTS, 0));
+    CHECK(!orders_by_key(0, EB_EVENT_BY_PARTITION));
 }
 
 static void test_wrong_options_of_a_service(void) {
@@ -107,7 +107,7 @@ int main(void) {
     test_wrong_options();
     test_the_handle_and_adopted_tell_the_home();
     test_the_frame_of_groups();
-    test_the_order_0_is_omitted_only_with_defaults();
+    test_only_the_order_0_is_omitted();
     test_wrong_options_of_a_service();
     return 0;
 }

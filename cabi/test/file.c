@@ -72,7 +72,7 @@ static void log_entries(void) {
     CHECK_EQ(eb_event_topic_close(topic), EB_OK);
     CHECK_EQ(eb_next_log(broker, 1, &log), 0);
     CHECK_EQ(log.level, EB_LOG_NONE);
-    CHECK(eb_event_create_group(broker, S("t"), S("g"), EB_EVENT_DEFAULT_ORDER) >= 0);
+    CHECK(eb_event_create_group(broker, S("t"), S("g"), 0) >= 0);
     CHECK_EQ(send_one(broker), 0);
     CHECK_EQ(eb_event_delete_topic(broker, S("t")), 1); /* warns of the unhandled record */
     close_and_delete(broker);

@@ -147,14 +147,11 @@ static void test_a_worker_that_cannot_go_on(void) {
     CHECK_EQ(entry.level, EB_LOG_NONE);
 }
 
-/* Programs without the flag get only EB_EVENT_NOT_IDLE. */
-static void test_a_drain_of_a_failed_service(int64_t flags, int64_t result) {
-    const eb_event_service_options options = {.size = sizeof options, .flags = flags};
+static void test_a_drain_of_a_failed_service(void) {
     const uint64_t broker = broker_with_topic(4, 1);
-    const uint64_t service = busy_service_with(broker, &options);
+    const uint64_t service = busy_service(broker);
     CHECK_EQ(eb_event_service_fail(service, EB_EVENT_IN_WORKER, 1, S("no memory"), &entry), EB_EVENT_COUNTED);
-    CHECK_EQ(eb_event_service_wait(service, 0, EB_EVENT_UNTIL_DRAINED, -1, 0, 0, &entry), result);
-    CHECK(strcmp(entry.text, "service stops before its group is idle: topic=t group=g records=1") == 0);
+    CHECK_EQ(eb_event_service_wait(service, 0, EB_EVENT_UNTIL_DRAINED, -1, 0, 0, &entry), EB_EVENT_CRASHED);
     CHECK_EQ(eb_event_service_close(service), EB_OK);
     CHECK_EQ(eb_event_close(broker), EB_OK);
 }
@@ -260,8 +257,7 @@ int main(int count, char **arguments) {
     test_an_abandoned_stop_waits_for_the_handler();
     test_closing_the_service_ends_its_waits();
     test_a_batch_outlasts_slices_and_small_buffers();
-    test_a_drain_of_a_failed_service(0, EB_EVENT_NOT_IDLE);
-    test_a_drain_of_a_failed_service(EB_EVENT_DRAIN_FAILS, EB_EVENT_CRASHED);
+    test_a_drain_of_a_failed_service();
     test_jitter();
     test_a_reason();
     test_a_supervisor_gets_the_overdue_delivery();

@@ -47,7 +47,7 @@ static inline const char *enter_new_folder(void) {
 
 #ifdef __cplusplus
 static inline void *library_function(const char *name) {
-    return reinterpret_cast<void *>(GetProcAddress(GetModuleHandleA("eventbroker-1.dll"), name));
+    return reinterpret_cast<void *>(GetProcAddress(GetModuleHandleA("eventbroker-2.dll"), name));
 }
 
 static inline int64_t any_descriptor() { return EB_EVENT_NO_DESCRIPTOR; }

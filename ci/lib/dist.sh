@@ -126,10 +126,10 @@ darwin_links() {
     for system in darwin-aarch64 darwin-x86_64; do
         PATH=$folder/sdk:$PATH for_system $system "$root/cabi/build.sh" "$folder/$system"
         PATH=$folder/sdk:$PATH for_system $system c_warnings
-        library=$folder/$system/libeventbroker.so.1
+        library=$folder/$system/libeventbroker.so.2
         diff <(sed -n 's/@.*//p' "$root/cabi/symbols.txt" | sort) \
             <(llvm-nm --extern-only --defined-only --just-symbol-name "$library" | sed 's/^_//' | sort)
-        llvm-objdump --macho --dylib-id "$library" | grep -x @rpath/libeventbroker.so.1
+        llvm-objdump --macho --dylib-id "$library" | grep -x @rpath/libeventbroker.so.2
         llvm-objdump --macho --private-headers "$library" | grep -E "^ +minos $oldest_macos.0$"
     done
 }

@@ -44,4 +44,4 @@ java_example() { # NAME
 }
 
 # java_storm SECONDS MODE: runs bindings/java/storm with the classes and the library of the kit.
-java_storm() { EVENTBROKER_LIBRARY=$build/lib/libeventbroker.so.1 "$root/bindings/java/storm/run.sh" "$build/adapter-java" "$@"; }
+java_storm() { EVENTBROKER_LIBRARY=$build/lib/libeventbroker.so.2 "$root/bindings/java/storm/run.sh" "$build/adapter-java" "$@"; }

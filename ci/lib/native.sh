@@ -33,7 +33,7 @@ cpp_signal_handlers() { # RUNS
 # plain_build RUNS: tests a library that Go has built without any flag of ours.
 plain_build() {
     local program folder=$build/lib-plain
-    go build -buildmode=c-shared -o "$folder/libeventbroker.so.1" ./cabi
+    go build -buildmode=c-shared -o "$folder/libeventbroker.so.2" ./cabi
     cpp_build signal_handlers
     export LD_LIBRARY_PATH=$folder
     for program in "$build/bin/adapter-c" "$build/test-cpp/tests/signal_handlers"; do

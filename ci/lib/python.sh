@@ -68,7 +68,7 @@ python_headers() {
     local builder runner
     mkdir "$folder/copy"
     cp -r src tests pyproject.toml "$folder/copy"
-    export EVENTBROKER_LIBRARY=$build/lib/libeventbroker.so.1 EVENTBROKER_PURE=0 PYTHONPATH=$root/conformance/adapters/python
+    export EVENTBROKER_LIBRARY=$build/lib/libeventbroker.so.2 EVENTBROKER_PURE=0 PYTHONPATH=$root/conformance/adapters/python
     for builder in "$@"; do
         CC="${CC:-gcc} -Werror" accel/build.sh "$folder/copy/src/eventbroker" "$folder/$builder/bin/python"
         for runner in "$@"; do "$folder/$runner/bin/pytest" -q "$folder"/copy/tests/test_{accelerator,calls}.py; done

@@ -80,7 +80,7 @@ try_watermill() {
 try_c() {
     readme c cabi/README.md >app.c
     follows console cabi/README.md
-    ldd app | grep -F "$PWD/lib/libeventbroker.so.1"
+    ldd app | grep -F "$PWD/lib/libeventbroker.so.2"
 }
 
 try_cpp() {
@@ -92,7 +92,7 @@ try_cpp() {
 
 try_prefix() {
     runs "$(readme console $install_page | sed -e 's/^\$ //' -e '$i HOME=$PWD')" # Go's caches are in the real home
-    ls .local/lib*/libeventbroker.so.1 .local/include/eventbroker/broker.hpp
+    ls .local/lib*/libeventbroker.so.2 .local/include/eventbroker/broker.hpp
 }
 
 try_java() {

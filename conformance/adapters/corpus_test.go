@@ -44,8 +44,8 @@ func judgeSurface(t *testing.T, name string) {
 	files := openFiles(t)
 	cases := files.cases()
 
-	s := runner.Process(name, files.adapter(own, "LIBRARY", "build/lib/libeventbroker.so.1"), ample)
-	s.Record = runner.Process(name, files.adapter(own, "COUNTING_LIBRARY", "build/lib-ebtest/libeventbroker.so.1"), ample).Start
+	s := runner.Process(name, files.adapter(own, "LIBRARY", "build/lib/libeventbroker.so.2"), ample)
+	s.Record = runner.Process(name, files.adapter(own, "COUNTING_LIBRARY", "build/lib-ebtest/libeventbroker.so.2"), ample).Start
 	s.Own = &own
 	run := report.Run{Reports: runner.Run(t.Context(), []runner.Surface{s}, cases, runner.Options{})}
 	run.Again = func(surface string, c *corpus.Case) string {

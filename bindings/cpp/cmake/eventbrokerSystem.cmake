@@ -26,7 +26,7 @@ function(eventbroker_add_target library link_dir)
     set_target_properties(${target} PROPERTIES INTERFACE_COMPILE_OPTIONS -pthread INTERFACE_LINK_OPTIONS -pthread)
   endif()
   if(APPLE) # otherwise CMake adds no rpath
-    set_property(TARGET ${target} PROPERTY IMPORTED_SONAME @rpath/libeventbroker.so.1)
+    set_property(TARGET ${target} PROPERTY IMPORTED_SONAME @rpath/libeventbroker.so.2)
   endif()
 endfunction()
 

@@ -1,6 +1,6 @@
 # The library's files on Linux and macOS, and the command that builds them.
 include("${CMAKE_CURRENT_LIST_DIR}/go.cmake")
-set(library_name libeventbroker.so.1)
+set(library_name libeventbroker.so.2)
 set(link_files libeventbroker${CMAKE_SHARED_LIBRARY_SUFFIX})
 set(library_kind LIB) # its folder in GNUInstallDirs
 set(thread_flag -pthread)

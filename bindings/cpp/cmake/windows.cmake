@@ -1,6 +1,6 @@
 # The library's files on Windows, and the command that builds them without Bash. unix.cmake describes the interface.
 include("${CMAKE_CURRENT_LIST_DIR}/go.cmake")
-set(library_name eventbroker-1.dll)
+set(library_name eventbroker-2.dll)
 set(link_files eventbroker.lib eventbroker.def)
 set(library_kind BIN)
 set(thread_flag "")

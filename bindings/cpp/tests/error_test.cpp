@@ -103,8 +103,8 @@ TEST(Error, ForkedChildThrowsForAssign) {
 TEST(Error, RefusesOtherMajorVersion) {
     eventbroker::detail::require_abi(eb_abi_version());
     eventbroker::detail::require_abi(EB_ABI_MAJOR * 65536 + 7);
-    EXPECT_EQ(thrown<eventbroker::internal_error>([] { eventbroker::detail::require_abi(2 * 65536); }),
-              "libeventbroker speaks interface version 2, this header version 1");
+    EXPECT_EQ(thrown<eventbroker::internal_error>([] { eventbroker::detail::require_abi(3 * 65536); }),
+              "libeventbroker speaks interface version 3, this header version 2");
     EXPECT_NE(thrown<eventbroker::internal_error>([] { eventbroker::detail::require_abi(65535); }), "");
 }
 

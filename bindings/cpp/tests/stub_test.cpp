@@ -289,7 +289,7 @@ std::string omitted() {
     const eb_event_service_options &o = last_service;
     return std::string((o.flags & EB_EVENT_DEFAULT_ATTEMPTS) != 0 ? "max_attempts " : "") +
            (o.jitter == 0 && (o.flags & EB_EVENT_NO_JITTER) == 0 ? "jitter " : "") +
-           (o.order == EB_EVENT_DEFAULT_ORDER ? "order " : "");
+           (o.order == 0 ? "order " : "");
 }
 
 // The adapter sets the flag of each option that a case gives, but programs need no flag for other values.

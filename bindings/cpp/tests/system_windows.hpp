@@ -30,5 +30,5 @@ inline std::string new_folder() {
 }
 
 inline void *library_function(const char *name) {
-    return reinterpret_cast<void *>(GetProcAddress(GetModuleHandleA("eventbroker-1.dll"), name));
+    return reinterpret_cast<void *>(GetProcAddress(GetModuleHandleA("eventbroker-2.dll"), name));
 }

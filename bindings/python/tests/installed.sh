@@ -52,14 +52,14 @@ check_archives() {
     ! grep -E '^l|_test\.go$' <<<"$listing" || die 'the sdist contains links or tests'
     [[ $wheel == */eventbroker-*-py3-none-manylinux_* ]] || die "$wheel is not tagged manylinux"
     contains "$("$venv/bin/python" -m zipfile -l "$wheel")" 'licenses/LICENSE ' 'eventbroker/NOTICES ' \
-        'eventbroker/libeventbroker.so.1 ' 'py.typed ' 'scripts/eventbroker '
+        'eventbroker/libeventbroker.so.2 ' 'py.typed ' 'scripts/eventbroker '
 }
 
 # The package needs only the standard library and its own library.
 check_import() {
     local loaded
     loaded=$(cd "$work" && "$work/empty/bin/python" -I -c "$use")
-    [[ $loaded == "$work/empty/"*/eventbroker/libeventbroker.so.1 ]] || die "loaded $loaded"
+    [[ $loaded == "$work/empty/"*/eventbroker/libeventbroker.so.2 ]] || die "loaded $loaded"
 }
 
 # check_command COMMAND...: standard input, signals and exit codes reach the installed command.

@@ -83,7 +83,7 @@ def test_a_wheel_contains_the_library(tmp_path: Path, run_python: RunPython) -> 
         EVENTBROKER_LIBRARY="",
         EVENTBROKER_PURE="",
     )
-    library = tmp_path / "site" / "eventbroker" / "libeventbroker.so.1"
+    library = tmp_path / "site" / "eventbroker" / "libeventbroker.so.2"
     assert shown.stdout == f"{'t' not in sys.abiflags} True {library}\n"
     assert (tmp_path / "site" / "eventbroker" / "py.typed").exists()
     check_metadata(*(tmp_path / "site").glob("*.dist-info"))
@@ -302,7 +302,7 @@ def test_a_defect_of_the_library_is_an_internal_error(
     if not hooked.exists() or hooked.stat().st_mtime < library.stat().st_mtime:
         builder = CHECKOUT / "cabi" / "build.sh"
         subprocess.run([builder, tmp_path, "-tags", "ebtest"], check=True, timeout=300)
-        hooked = tmp_path / "libeventbroker.so.1"
+        hooked = tmp_path / "libeventbroker.so.2"
     done = run_python(
         "from ctypes import c_uint64\n"
         "from eventbroker import EventBroker, InternalError\n"

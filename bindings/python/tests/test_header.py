@@ -20,7 +20,7 @@ def test_each_exception_has_the_status_with_its_name() -> None:
 
 
 def test_the_types_of_choices_have_all_names() -> None:
-    assert get_args(Order) == constants.ORDER_NAMES
+    assert get_args(Order) == constants.ORDER_NAMES[1:]
     assert get_args(Dispatcher) == constants.DISPATCHER_NAMES
     assert get_args(Policy) == constants.POLICY_NAMES
 

@@ -258,14 +258,14 @@ def test_wrong_files(run_python: RunPython, tmp_path: Path) -> None:
     file = tmp_path / "wrong.so"
     file.write_bytes(b"#!/bin/sh\n")
     assert "is not a shared library" in import_error(run_python, file)
-    file.write_bytes(LIBRARY.read_bytes().replace(b"broker interface 1.", b"broker interface 2."))
-    assert "has interface version 2." in import_error(run_python, file)
+    file.write_bytes(LIBRARY.read_bytes().replace(b"broker interface 2.", b"broker interface 3."))
+    assert "has interface version 3." in import_error(run_python, file)
 
 
 @needs_linux("ELF")
 def test_wrong_files_on_linux(run_python: RunPython, tmp_path: Path) -> None:
     older = compiled(tmp_path, "long long eb_abi_version(void) { return 9; }")
-    assert "version 0.9, and 1.7 or a later 1.x is needed" in import_error(run_python, older)
+    assert "version 0.9, and 2.0 or a later 2.x is needed" in import_error(run_python, older)
     good = LIBRARY.read_bytes()
     file = tmp_path / "wrong.so"
     for message, content in {

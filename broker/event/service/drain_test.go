@@ -20,22 +20,20 @@ func TestDrain_FailsTheServiceOnlyIfItsGroupIsGoneOrDamaged(t *testing.T) {
 		kind         string
 		err          error
 		fails, wants bool // the service; the drain reports that
-		isIdle       bool
 	}{
-		"deleted before the drain": {"backlog", broker.ErrInvalidArgument, true, false, false},
-		"deleted during the drain": {"idle", broker.ErrInvalidArgument, true, true, false},
-		"only the member is gone":  {"check", broker.ErrInvalidArgument, true, true, false},
-		"damage in an idle group":  {"idle", broker.ErrDamaged, true, false, true},
-		"an outage":                {"idle", errOutage, false, false, true},
-		"an outage at the check":   {"check", errOutage, false, false, true},
-		"an unknown backlog":       {"backlog", errOutage, false, false, true},
+		"deleted before the drain": {"backlog", broker.ErrInvalidArgument, true, false},
+		"deleted during the drain": {"idle", broker.ErrInvalidArgument, true, true},
+		"only the member is gone":  {"check", broker.ErrInvalidArgument, true, true},
+		"damage in an idle group":  {"idle", broker.ErrDamaged, true, false},
+		"an outage":                {"idle", errOutage, false, false},
+		"an outage at the check":   {"check", errOutage, false, false},
+		"an unknown backlog":       {"backlog", errOutage, false, false},
 	} {
 		withRig(t, Options{}, func(t *testing.T, r rig) {
 			r.m.fails(test.kind, test.err)
-			result := r.Drain(t.Context(), false, Caller{})
+			err := r.Drain(t.Context(), false, Caller{})
 			assert.Equal(t, test.fails, r.WaitEnd(t.Context(), Caller{}) != nil, name)
-			assert.Equal(t, test.wants, result.Err != nil, name)
-			assert.Equal(t, test.isIdle, !result.NotIdle, name)
+			assert.Equal(t, test.wants, err != nil, name)
 			assert.Empty(t, waits.all)
 		})
 	}
@@ -48,12 +46,12 @@ func TestDrain_StopsAtItsLimitAlthoughAClusterAnswersLater(t *testing.T) {
 		r.m.delays("idle", time.Minute)
 		ctx, cancel := within(t.Context(), time.Second)
 		defer cancel()
-		result := start(func() Stopped { return r.Drain(ctx, true, Caller{}) })
+		result := start(func() error { return r.Drain(ctx, true, Caller{}) })
 		pass(time.Second)
 		assert.False(t, r.Running())
-		stopped := <-result
-		assert.True(t, stopped.NotIdle)
-		assert.Equal(t, "3", attribute(stopped.Entry, "records"))
+		err := <-result
+		require.ErrorIs(t, err, broker.ErrTimedOut)
+		assert.ErrorContains(t, err, "drain has left 3 records")
 	})
 }
 
@@ -63,7 +61,7 @@ func TestDrain_EndsWhenFullDeadLettersBlockEveryPartition(t *testing.T) {
 		partitions := []Partition{{Lag: 1, Committed: 5}, {Lag: 1}, {}}
 		r.m.set(func() { r.m.backlog = Backlog{Members: 2, Partitions: partitions} })
 		waiter := r.startWaitIdle(t.Context(), Caller{})
-		result := start(func() Stopped { return r.Drain(t.Context(), false, Caller{}) })
+		result := start(func() error { return r.Drain(t.Context(), false, Caller{}) })
 		waits.reportNoRoom(r.group, 0, 5)
 		assert.True(t, waitsStill(result), "partition 1 goes on")
 		waits.reportNoRoom(Group{Name: "another"}, 1, 0)
@@ -139,7 +137,7 @@ func TestWaits_IgnoreAContextWithoutWaiting(t *testing.T) {
 	withRig(t, Options{}, func(t *testing.T, r rig) {
 		ctx := remote.WithoutWaiting(t.Context())
 		assert.Zero(t, <-r.startWaitIdle(ctx, Caller{}))
-		assert.Zero(t, r.Drain(ctx, false, Caller{}))
+		assert.NoError(t, r.Drain(ctx, false, Caller{}))
 		assert.NoError(t, r.WaitEnd(ctx, Caller{}))
 	})
 }

@@ -160,7 +160,7 @@ func TestOverfill_KeepsTheBackPressureOfADrain(t *testing.T) {
 		setLag := func(lag int) { r.m.set(func() { r.m.backlog.Partitions = []Partition{{Lag: lag}} }) }
 		setLag(100)
 		addSend(t, r.m, "u")
-		start(func() Stopped { return r.Drain(t.Context(), false, Caller{}) })
+		start(func() error { return r.Drain(t.Context(), false, Caller{}) })
 		for i := range 10 {
 			setLag(99 - i)
 			pass(lateOverfillDelay)

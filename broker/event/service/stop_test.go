@@ -241,7 +241,7 @@ func TestStop_AnAbandonedWaitLeavesTheRecordsWithTheirHandlers(t *testing.T) {
 		r.begin()
 		other := r.begin()
 		r.m.set(func() { r.m.backlog.Partitions = []Partition{{Lag: 2}} })
-		assert.Zero(t, r.Drain(abandoned(), true, Caller{}))
+		assert.NoError(t, r.Drain(abandoned(), true, Caller{}))
 		synctest.Wait()
 		assert.True(t, r.Running(), "an abandoned drain does not even stop")
 		assert.Zero(t, r.StopAndWait(abandoned(), true, Caller{}))

@@ -102,8 +102,6 @@ func (s *Service) WaitIdle(ctx context.Context, caller Caller) (*Failure, error)
 
 var errNoMember = fmt.Errorf("%w: the service has left, and its group has records but no member", broker.ErrTimedOut)
 
-var errOwnGroup = errors.New("the caller would wait for itself, because the group waits for its handler or loop")
-
 // failureFound is the cause with which a failure ends a wait.
 type failureFound struct{ *Failure }
 

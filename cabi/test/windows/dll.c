@@ -1,7 +1,7 @@
 /* The DLL exports only the functions in symbols.txt, needs only DLLs of Windows, and stays loaded. */
 #include "../check.h"
 
-#define DLL "eventbroker-1.dll"
+#define DLL "eventbroker-2.dll"
 
 static const char *image;
 

@@ -76,8 +76,6 @@ func (s *servedTopic) awaitProgress() {
 func (s *servedTopic) finish() {
 	ctx, cancel := context.WithTimeout(s.t.Context(), longTimeout)
 	defer cancel()
-	late, err := s.service.DrainOrFail(ctx)
-	require.NoError(s.t, err)
-	require.Empty(s.t, late)
+	require.NoError(s.t, s.service.Drain(ctx))
 	require.Equal(s.t, servedKeys*s.batches.Load(), s.handled.Load())
 }

@@ -109,7 +109,7 @@ func command(t *testing.T, name string, args ...string) call {
 	// With BROKER, the programs of the pages would open the contributor's own broker.
 	c.Env = slices.DeleteFunc(os.Environ(), func(variable string) bool { return strings.HasPrefix(variable, "BROKER=") })
 	c.Env = append(c.Env,
-		"EVENTBROKER_LIBRARY="+inKit("lib/libeventbroker.so.1"),
+		"EVENTBROKER_LIBRARY="+inKit("lib/libeventbroker.so.2"),
 		"PYTHONPATH="+filepath.Join(c.Dir, "bindings/python/src"),
 		"PYTHONPYCACHEPREFIX="+filepath.Join(scratch, "pycache"), // so that only the first program compiles the binding
 		"PYTHONDONTWRITEBYTECODE=", "PYTHONUNBUFFERED=1")

@@ -39,7 +39,7 @@ inline json read(Output &frame, const ordered_json &type) {
     } else if (type == "truth") {
         value = number == 1;
     } else if (type == "order") {
-        value = json{"partition", "key"}.at(static_cast<std::size_t>(number));
+        value = json{"partition", "key"}.at(static_cast<std::size_t>(number - EB_EVENT_BY_PARTITION));
     } else if (type.contains("(frame)")) {
         value = read(frame.read_text(number), type["(frame)"]);
     } else if (type.contains("(optional)")) {

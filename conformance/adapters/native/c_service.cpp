@@ -72,10 +72,6 @@ struct Member : Owned<eb_event_service_close> {
         options.retry_for_ms = given.value("retry_for", options.retry_for_ms);
         size =
             check(eb_event_service(broker, topic.data(), topic.size(), group.data(), group.size(), &options, &handle));
-        if (given.value("order", json()) == "partition") { // in the options, this order counts as omitted
-            check(eb_event_create_group(broker, topic.data(), topic.size(), group.data(), group.size(),
-                                        EB_EVENT_BY_PARTITION));
-        }
     }
 
     /// Logs the entries about slow handlers until the service has ended. Calls add_worker for each overdue handler.

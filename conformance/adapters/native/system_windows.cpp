@@ -19,6 +19,6 @@ void use_binary_streams() {
     _setmode(_fileno(stdout), _O_BINARY);
 }
 
-Counter find_function(const char *name) { return GetProcAddress(GetModuleHandleA("eventbroker-1.dll"), name); }
+Counter find_function(const char *name) { return GetProcAddress(GetModuleHandleA("eventbroker-2.dll"), name); }
 
 } // namespace adapter

@@ -56,7 +56,7 @@ inline std::int64_t outcome(const json &name) {
 
 /// Returns the value of eb_event_order. The empty name means that the order is omitted.
 inline std::int64_t order(const json &name) {
-    return name == "" ? EB_EVENT_DEFAULT_ORDER : choose(name, {"partition", "key"});
+    return name == "" ? 0 : EB_EVENT_BY_PARTITION + choose(name, {"partition", "key"});
 }
 
 /// Reports whether the arguments of the event broker's constructor have the option at.

@@ -26,7 +26,7 @@ func TestQuote(t *testing.T) {
 func TestAdapters_CommandsWorkByThemselves(t *testing.T) {
 	t.Chdir(t.TempDir())
 	require.NoError(t, os.CopyFS(".", fstest.MapFS{
-		"build/lib/libeventbroker.so.1":           {},
+		"build/lib/libeventbroker.so.2":           {},
 		"build/bin/adapter-java":                  {Mode: 0o700, Data: []byte("#!/bin/sh\ntest -f \"$EVENTBROKER_LIBRARY\"")},
 		"bindings/python/src/eventbroker.py":      {Data: []byte("import os; open(os.environ['EVENTBROKER_LIBRARY']); found = True")},
 		"conformance/adapters/python/__main__.py": {Data: []byte("from eventbroker import found")},

@@ -32,7 +32,7 @@ func TestAdapters_CommandsWorkByThemselves(t *testing.T) {
 	shell.SysProcAttr = &syscall.SysProcAttr{CmdLine: `cmd /d /s /c "` + ownCommand(&own) + `"`}
 	out, err := shell.CombinedOutput()
 	require.NoError(t, err, "%s", out)
-	assert.Contains(t, string(out), `EVENTBROKER_LIBRARY=build\windows\lib\eventbroker-1.dll`+"\r\n")
+	assert.Contains(t, string(out), `EVENTBROKER_LIBRARY=build\windows\lib\eventbroker-2.dll`+"\r\n")
 	assert.Contains(t, string(out), "EVENTBROKER_PURE=0\r\n")
 	assert.Contains(t, string(out), `=build\windows\lib;`+os.Getenv("PATH")+"\r\n")
 }

@@ -128,7 +128,7 @@ func checkout(t *testing.T) (root, library string) {
 	root, err := filepath.Abs("../../..")
 	require.NoError(t, err)
 	library = filepath.Join(root, "build", "lib")
-	if _, err := os.Stat(filepath.Join(library, "libeventbroker.so.1")); err != nil {
+	if _, err := os.Stat(filepath.Join(library, "libeventbroker.so.2")); err != nil {
 		library = t.TempDir()
 		command(t, root, filepath.Join(root, "cabi", "build.sh"), library)
 	}
@@ -172,7 +172,7 @@ for i in range(%d):
         pass
 `, len(texts), dir)), 0o600))
 	return command(t, root, "env", "PYTHONPATH="+filepath.Join(root, "bindings", "python", "src"),
-		"EVENTBROKER_LIBRARY="+filepath.Join(library, "libeventbroker.so.1"), "python3", driver)
+		"EVENTBROKER_LIBRARY="+filepath.Join(library, "libeventbroker.so.2"), "python3", driver)
 }
 
 // runGo puts each program into a package in an overlay of the checkout.

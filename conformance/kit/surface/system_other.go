@@ -6,7 +6,7 @@ package surface
 const (
 	Build           = "build"               // the folder of the checkout with bin, lib and lib-ebtest
 	BuildCommand    = "ci/conform"          // fills that folder
-	LibraryFile     = "libeventbroker.so.1" // in lib and lib-ebtest
+	LibraryFile     = "libeventbroker.so.2" // in lib and lib-ebtest
 	LibraryPath     = "LD_LIBRARY_PATH"     // the variable by which a linked program finds the library
 	JavaAdapterFile = "adapter-java"        // in bin; a script
 	programSuffix   = ""

@@ -4,7 +4,7 @@ package surface
 const (
 	Build           = `build\windows`        // the folder of the checkout with bin, lib and lib-ebtest
 	BuildCommand    = "ci/conform --windows" // fills that folder
-	LibraryFile     = "eventbroker-1.dll"    // in lib and lib-ebtest; a copy in bin would be used instead of both
+	LibraryFile     = "eventbroker-2.dll"    // in lib and lib-ebtest; a copy in bin would be used instead of both
 	LibraryPath     = "PATH"                 // the variable by which a linked program finds the library
 	JavaAdapterFile = "adapter-java.args"    // in bin; has the flags, the class path and the main class
 	programSuffix   = ".exe"

@@ -257,7 +257,7 @@ bindings/cpp/include/eventbroker/member.hpp:
   - {what: serve drops max_backoff, at: '«given.max_backoff.count()»', to: '0'}
   - {what: serve drops jitter, at: '«given.jitter»', to: 'false'}
   - {what: serve handler_timeout is too short, at: '«given.handler_timeout.count()»', to: «» / 1000}
-  - {what: serve drops order, at: '«order_of(given)»', to: 'std::int64_t{EB_EVENT_DEFAULT_ORDER}'}
+  - {what: serve drops order, at: '«order_of(given)»', to: 'std::int64_t{0}'}
   - {what: serve drops retry_for, at: '«check_retry_for(given.retry_for)»', to: '0'}
   - {what: serve takes a retry_for of 0 for the default, at: 'check_retry_for(«given.retry_for»)', to: '«» == std::chrono::milliseconds(0) ? std::nullopt : «»', test: Stub.ZeroIsNotTheDefault}
 

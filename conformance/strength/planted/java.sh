@@ -21,7 +21,7 @@ build_tests() {
 
 run_test() {
     local class=io.github.eventbroker.${1%#*} method=${1#*#} output
-    output=$(EVENTBROKER_LIBRARY=$build/lib/libeventbroker.so.1 java --enable-native-access=ALL-UNNAMED "$short_jvm" \
+    output=$(EVENTBROKER_LIBRARY=$build/lib/libeventbroker.so.2 java --enable-native-access=ALL-UNNAMED "$short_jvm" \
         -XX:+UseSerialGC -cp "$tests:bindings/java/src/test/resources:$build/adapter-java:$junit" \
         org.junit.platform.console.ConsoleLauncher execute --disable-banner --disable-ansi-colors \
         --select-class "$class" --include-methodname ".*#$method" 2>&1) || die "$output"

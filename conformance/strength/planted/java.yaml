@@ -104,10 +104,10 @@ bindings/java/src/main/java/io/github/eventbroker/EventBroker.java:
   - {what: create_with has two partitions by default, at: 'createWith(topic, «0», groups)', to: '2'}
   - {what: create_with drops partition_count, at: 'return createWith(topic, «partitionCount»', to: '0'}
   - {what: create_with takes 0 partitions for the default, at: '«partitionCount == 0»', to: 'false', test: FileTest#zeroAndNullAreNotTheDefault}
-  - {what: create_group has order key by default, at: 'group, «Abi.EVENT_DEFAULT_ORDER»)', to: '1'}
-  - {what: create_group from at has order partition by default, at: 'group, «Abi.EVENT_DEFAULT_ORDER»)', to: '0'}
-  - {what: create_group_at has order key by default, at: '(start), «Abi.EVENT_DEFAULT_ORDER»)', to: '1', test: HistoryTest#aStartIncludesTheRecordOfItsTime}
-  - {what: create_group_at from at has order partition by default, at: '(start), «Abi.EVENT_DEFAULT_ORDER»)', to: '0'}
+  - {what: create_group has order key by default, at: 'group, «Order.OMITTED»)', to: '2'}
+  - {what: create_group from at has order partition by default, at: 'group, «Order.OMITTED»)', to: '1'}
+  - {what: create_group_at has order key by default, at: '(start), «Order.OMITTED»)', to: '2', test: HistoryTest#aStartIncludesTheRecordOfItsTime}
+  - {what: create_group_at from at has order partition by default, at: '(start), «Order.OMITTED»)', to: '1'}
   - {what: join takes group for member, at: 'c.eventJoin(topic, group, «member»', to: group}
   - {what: join_with drops partitions from 32, at: 'c.read().bytes(«8»)', to: '4'}
   - {what: poll trims payload, at: '«payloads.text(headers.int32())»', to: «».trim()}
@@ -226,7 +226,7 @@ bindings/java/src/main/java/io/github/eventbroker/FrameReader.java:
 bindings/java/src/main/java/io/github/eventbroker/ServeOptions.java:
   - {what: serve has two workers by default, at: 'int workers = «1»', to: '2'}
   - {what: serve has no max_attempts by default, at: '«Abi.EVENT_DEFAULT_ATTEMPTS»', to: '0'}
-  - {what: serve from at has order partition by default, at: '«Abi.EVENT_DEFAULT_ORDER»', to: '0'}
+  - {what: serve from at has order partition by default, at: '«EventBroker.Order.OMITTED»', to: '1'}
   - {what: serve has backoff 10 by default, at: 'backoff = «100»', to: '10'}
   - {what: serve hides workers from the library, at: 'c.options( «workers»', to: '1'}
   - {what: serve drops max_attempts, at: '? 0 : «maxAttempts»', to: '3'}
@@ -286,7 +286,7 @@ bindings/java/src/main/java/io/github/eventbroker/Service.java:
   - {what: run drops its last service, at: 'c.eventRun(c.words(handles), «handles.length»', to: 'Math.min(«», 1)'}
   - {what: run stops no service after an interrupt, at: 'stopTogether(«handles»)', to: 'new long[0]', test: RunTest#anInterruptStopsAllServicesAndWaitsForTheirHandlers}
 bindings/java/src/main/java/io/github/eventbroker/JoinRules.java:
-  - {what: join_with from at has order partition by default, at: '«Abi.EVENT_DEFAULT_ORDER»', to: '0'}
+  - {what: join_with from at has order partition by default, at: '«EventBroker.Order.OMITTED»', to: '1'}
 bindings/java/src/main/java/io/github/eventbroker/Records.java:
   - {what: consume does not watch handler_timeout, at: 'if («supervised»)', to: 'false'}
   - {what: consume drops timeout, at: 'timeout = «options.timeout»', to: 'Math.min(«», 0)', test: TimeoutTest#taking}

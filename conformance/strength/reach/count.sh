@@ -8,7 +8,7 @@ source "$(dirname "${BASH_SOURCE[0]}")/../../../ci/lib/lib.sh"
 
 here=conformance/strength/reach
 work=build/reach/${1-}
-export EVENTBROKER_LIBRARY=$build/lib/libeventbroker.so.1 LD_LIBRARY_PATH=$build/lib REACH_FOLDER=$work
+export EVENTBROKER_LIBRARY=$build/lib/libeventbroker.so.2 LD_LIBRARY_PATH=$build/lib REACH_FOLDER=$work
 
 # run_corpus NAME COMMAND: runs the cases on an adapter: in memory, with handles, and on a file. It leaves out the
 # concurrent cases, because those notice a wrong value only by chance.

@@ -78,7 +78,6 @@ void close_and_print(std::uint64_t broker, Close close) noexcept {
 /// Makes the end of the process print the lost records of all open brokers. It is registered before the static objects
 /// of the files that include this header, so it follows their destructors, which may still handle records. A library of
 /// another version may lack the function; see require_abi().
-inline const bool reports_at_exit =
-    eb_abi_version() / 65536 == EB_ABI_MAJOR && eb_abi_version() % 65536 >= 1 && eb_report_unhandled_at_exit() == EB_OK;
+inline const bool reports_at_exit = eb_abi_version() / 65536 == EB_ABI_MAJOR && eb_report_unhandled_at_exit() == EB_OK;
 
 } // namespace eventbroker::EVENTBROKER_DETAIL

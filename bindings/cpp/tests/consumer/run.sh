@@ -40,7 +40,7 @@ with_cmake() {
     rm "$project/consumer"
     run "$project/installed/bin/consumer" "${prints[cpp]}"
     files=$(cd "$project/installed" && find . -type f | sort | tr '\n' ' ')
-    [[ $files == './bin/consumer ./lib/libeventbroker.so.1 ' ]] || { echo "run.sh: installed $files" >&2; exit 1; }
+    [[ $files == './bin/consumer ./lib/libeventbroker.so.2 ' ]] || { echo "run.sh: installed $files" >&2; exit 1; }
 }
 
 # Installing builds the library if its folder has none.
@@ -48,7 +48,7 @@ install_without_library() {
     cmake -S "$binding" -B "$work/unbuilt" -DEVENTBROKER_TESTS=OFF -DEVENTBROKER_LIBRARY_DIR="$work/no library" \
         -DCMAKE_INSTALL_LIBDIR=lib
     cmake --install "$work/unbuilt" --prefix "$work/unbuilt/installed"
-    cmp "$work/no library/libeventbroker.so.1" "$work/unbuilt/installed/lib/libeventbroker.so.1"
+    cmp "$work/no library/libeventbroker.so.2" "$work/unbuilt/installed/lib/libeventbroker.so.2"
 }
 
 # with_compiler [FLAG]...
@@ -77,7 +77,7 @@ another_prefix_is_refused() {
 }
 
 main() {
-    [[ $# -le 1 ]] || { echo "usage: run.sh [FOLDER OF libeventbroker.so.1]" >&2; exit 2; }
+    [[ $# -le 1 ]] || { echo "usage: run.sh [FOLDER OF libeventbroker.so.2]" >&2; exit 2; }
     need cmake cmake
     need c++ g++
     need pkg-config pkgconf

@@ -63,7 +63,7 @@ other_systems_are_refused() {
 }
 
 main() {
-    [[ $# -le 1 ]] || { echo "usage: windows.sh [FOLDER OF eventbroker-1.dll]" >&2; exit 2; }
+    [[ $# -le 1 ]] || { echo "usage: windows.sh [FOLDER OF eventbroker-2.dll]" >&2; exit 2; }
     here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
     binding=$(cd "$here/../.." && pwd)
     repository=$(cd "$binding/../.." && pwd)
@@ -77,8 +77,8 @@ main() {
     with_cmake c package -DCMAKE_PREFIX_PATH="$moved"
     with_cmake cpp archive -DSOURCE="$moved"
     with_cmake cpp release -DSOURCE="$binding" -DEVENTBROKER_LIBRARY_DIR="$moved/lib"
-    cmp "$moved/bin/eventbroker-1.dll" "$work/release/eventbroker-1.dll"
-    [[ ! -e $moved/lib/eventbroker-1.dll ]] || fail 'Go has built the DLL, although the release has one'
+    cmp "$moved/bin/eventbroker-2.dll" "$work/release/eventbroker-2.dll"
+    [[ ! -e $moved/lib/eventbroker-2.dll ]] || fail 'Go has built the DLL, although the release has one'
     with_cmake cpp checkout -DSOURCE="$binding"
     installs_the_dll
 }

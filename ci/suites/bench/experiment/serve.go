@@ -99,7 +99,8 @@ func treeOf(language string) string {
 // programCommand returns the command of a program, such as side, in a language.
 func programCommand(program, language string) ([]string, error) {
 	tree := treeOf(language)
-	env := []string{"env", "LD_LIBRARY_PATH=" + tree + "/build/lib", "EVENTBROKER_LIBRARY=" + tree + "/build/lib/libeventbroker.so.1",
+	// The earlier tree may have another major version, so the library is named by its link.
+	env := []string{"env", "LD_LIBRARY_PATH=" + tree + "/build/lib", "EVENTBROKER_LIBRARY=" + tree + "/build/lib/libeventbroker.so",
 		"PYTHONPATH=" + tree + "/bindings/python/src:build/bench/python"}
 	switch language = filepath.Base(language); language {
 	case "go", "cpp":

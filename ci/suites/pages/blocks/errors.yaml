@@ -49,36 +49,36 @@ broker/docs/install.md:
       EVENTBROKER_LIBRARY=text.so py 'import eventbroker'
     - |
       another_processor
-      EVENTBROKER_LIBRARY=libeventbroker.so.1 py 'import eventbroker'
+      EVENTBROKER_LIBRARY=libeventbroker.so.2 py 'import eventbroker'
     - |
       library 'int x;'
-      EVENTBROKER_LIBRARY=libeventbroker.so.1 py 'import eventbroker'
+      EVENTBROKER_LIBRARY=libeventbroker.so.2 py 'import eventbroker'
     - |
-      head -c 100000 "$LIB/libeventbroker.so.1" >part.so
+      head -c 100000 "$LIB/libeventbroker.so.2" >part.so
       EVENTBROKER_LIBRARY=part.so py 'import eventbroker'
     - |
       cp "$APP" .
-      echo a text that is longer than a header of ELF has to be, which has sixty-four bytes >libeventbroker.so.1
+      echo a text that is longer than a header of ELF has to be, which has sixty-four bytes >libeventbroker.so.2
       LD_LIBRARY_PATH=$PWD ./app
   - starts: … has interface version
     fails: |
-      library 'long long eb_abi_version(void) { return 2 * 65536; }'
-      EVENTBROKER_LIBRARY=libeventbroker.so.1 py 'import eventbroker'
+      library 'long long eb_abi_version(void) { return 3 * 65536; }'
+      EVENTBROKER_LIBRARY=libeventbroker.so.2 py 'import eventbroker'
     also:
     - |
-      LC_ALL=C sed s/eb_event_seek/eb_event_look/g "$LIB/libeventbroker.so.1" >older.so
+      LC_ALL=C sed s/eb_event_seek/eb_event_look/g "$LIB/libeventbroker.so.2" >older.so
       EVENTBROKER_LIBRARY=older.so py 'import eventbroker; eventbroker.EventBroker(1)'
     - |
       cp "$APP" .
-      library "long long eb_abi_version(void) { return 2 * 65536; } $others"
+      library "long long eb_abi_version(void) { return 3 * 65536; } $others"
       LD_LIBRARY_PATH=$PWD ./app
     - |
       cp "$APP" .
-      library "long long eb_abi_version(void) { return 65536; } $others"
+      library "long long eb_abi_version(void) { return 2 * 65536; } $others"
       LD_BIND_NOW=1 LD_LIBRARY_PATH=$PWD ./app
     - |
-      library 'long long eb_abi_version(void) { return 2 * 65536; }'
-      py 'import ctypes; ctypes.CDLL("./libeventbroker.so.1"); import eventbroker'
+      library 'long long eb_abi_version(void) { return 3 * 65536; }'
+      py 'import ctypes; ctypes.CDLL("./libeventbroker.so.2"); import eventbroker'
     - |
       py - <<'END'
       import sys, types
@@ -95,7 +95,7 @@ broker/docs/install.md:
     also:
     - |
       newer_glibc
-      EVENTBROKER_LIBRARY=libeventbroker.so.1 py 'import eventbroker' 2>&1 | sed s/GLIBC_2.94/GLIBC_2.34/
+      EVENTBROKER_LIBRARY=libeventbroker.so.2 py 'import eventbroker' 2>&1 | sed s/GLIBC_2.94/GLIBC_2.34/
     - |
       ulimit -v 800000
       py 'import eventbroker'
@@ -104,18 +104,18 @@ broker/docs/install.md:
       LD_LIBRARY_PATH=$LIB "$APP"
     - |
       library 'int missing(void); int x(void) { return missing(); }'
-      export EVENTBROKER_LIBRARY=libeventbroker.so.1
+      export EVENTBROKER_LIBRARY=libeventbroker.so.2
       py 'import importlib.machinery as m; m.EXTENSION_SUFFIXES.insert(0, ".cpython-312-x86_64-linux-musl.so"); import eventbroker'
   - starts: 'Error loading shared library ld-linux-x86-64.so.2: No such file or direc'
     skip: needs the loader of musl; these are the messages of version 1.2.3
   - starts: ==…==ASan runtime does not come first in initial library list; you shoul
     fails: |
       library 'int x;' -fsanitize=address
-      EVENTBROKER_LIBRARY=libeventbroker.so.1 py 'import eventbroker'
+      EVENTBROKER_LIBRARY=libeventbroker.so.2 py 'import eventbroker'
     also:
     - |
       library 'int x;' -fsanitize=thread
-      EVENTBROKER_LIBRARY=libeventbroker.so.1 py 'import eventbroker'
+      EVENTBROKER_LIBRARY=libeventbroker.so.2 py 'import eventbroker'
 
 broker/docs/troubleshooting.md:
   - starts: 'RuntimeWarning: the handler bill returned None'

@@ -25,18 +25,18 @@ export others='void eb_event_new(void) {} void eb_event_close(void) {} void eb_l
 
 # library SOURCE FLAG...: builds a different library with the same name.
 library() {
-    echo "$1" | gcc -x c -shared -o libeventbroker.so.1 - -Wl,-soname,libeventbroker.so.1 \
+    echo "$1" | gcc -x c -shared -o libeventbroker.so.2 - -Wl,-soname,libeventbroker.so.2 \
         -Wl,--version-script="$ROOT/cabi/eventbroker.map" "${@:2}"
 }
 
 # another_processor: makes a copy of the library that claims to be for RISC-V.
 another_processor() {
-    cp "$LIB/libeventbroker.so.1" .
-    printf '\xf3\x00' | dd of=libeventbroker.so.1 bs=1 seek=18 conv=notrunc status=none
+    cp "$LIB/libeventbroker.so.2" .
+    printf '\xf3\x00' | dd of=libeventbroker.so.2 bs=1 seek=18 conv=notrunc status=none
 }
 
 # newer_glibc: makes a copy of the library that needs a future glibc.
-newer_glibc() { LC_ALL=C sed 's/GLIBC_2\.34/GLIBC_2.94/g' "$LIB/libeventbroker.so.1" >libeventbroker.so.1; }
+newer_glibc() { LC_ALL=C sed 's/GLIBC_2\.34/GLIBC_2.94/g' "$LIB/libeventbroker.so.2" >libeventbroker.so.2; }
 
 # project COMMAND: writes a CMake project that runs the command.
 project() { printf 'cmake_minimum_required(VERSION 3.22)\nproject(app LANGUAGES CXX)\n%s\n' "$1" >CMakeLists.txt; }

@@ -7,7 +7,6 @@ from typing import Any, Literal, TypeAlias
 
 from eventbroker._native.constants import (
     EVENT_DEFAULT_ATTEMPTS,
-    EVENT_DEFAULT_ORDER,
     EVENT_NO_JITTER,
     ORDER_NAMES,
 )
@@ -89,8 +88,8 @@ def encode_service_rules(rules: Rules, retry_for: Duration | None, flags: int) -
 def encode_order(order: Order) -> int:
     """Return the number of an order for the library. An empty order counts as omitted."""
     if _is_omitted(order) or not encode("order", order):
-        return EVENT_DEFAULT_ORDER
-    return to_index("order", order, ORDER_NAMES)
+        return 0
+    return 1 + to_index("order", order, ORDER_NAMES[1:])
 
 
 def _encode_max_attempts(given: Any) -> int:

@@ -13,7 +13,7 @@ if TYPE_CHECKING:
     from _thread import RLock
     from collections.abc import Callable
 
-LIBRARY = "libeventbroker.so.1"
+LIBRARY = "libeventbroker.so.2"
 BUILD_FOLDER = "build/lib"  # where a checkout has the library
 COMMAND = "eventbroker"
 HAS_DESCRIPTORS = True  # whether every event loop can watch a pipe that the library writes to

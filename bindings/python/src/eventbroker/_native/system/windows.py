@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from _thread import RLock
     from collections.abc import Callable
 
-LIBRARY = "eventbroker-1.dll"
+LIBRARY = "eventbroker-2.dll"
 BUILD_FOLDER = "build/windows/lib"
 COMMAND = "eventbroker.exe"
 HAS_DESCRIPTORS = False

@@ -74,7 +74,7 @@ final class FrameReader {
 
     /** Reads an eb_event_order. */
     EventBroker.Order order() {
-        return EventBroker.Order.values()[(int) int64()];
+        return EventBroker.Order.of(int64());
     }
 
     List<String> strings() {

@@ -9,7 +9,7 @@ public final class JoinRules {
     private long maxBackoff;
     private boolean jitter;
     private long handOver;
-    private int order = Abi.EVENT_DEFAULT_ORDER;
+    private int order = EventBroker.Order.OMITTED;
 
     /** Creates rules without a limit of attempts, and without a back-off. */
     public JoinRules() {}
@@ -51,7 +51,7 @@ public final class JoinRules {
 
     /** Sets the order, like {@link ServeOptions#order}. A member of a group ordered by key gets no partitions. */
     public JoinRules order(EventBroker.Order order) {
-        this.order = Check.notNull("order", order).ordinal();
+        this.order = Check.notNull("order", order).number();
         return this;
     }
 

@@ -33,7 +33,7 @@ final class ResultReader {
     }
 
     EventBroker.Order order() {
-        return EventBroker.Order.values()[(int) number()];
+        return EventBroker.Order.of(number());
     }
 
     <T> List<T> list(Supplier<T> element) {

@@ -25,7 +25,7 @@ public final class ServeOptions {
     private long maxBackoff;
     private Boolean jitter; // null if it is not set
     long handlerTimeout;
-    private int order = Abi.EVENT_DEFAULT_ORDER;
+    private int order = EventBroker.Order.OMITTED;
     private int prefetch;
     private String member;
     BiConsumer<HeldRecord, Throwable> onError;
@@ -52,7 +52,7 @@ public final class ServeOptions {
      * arguments. With these listeners, the default for a new group is {@code PARTITION}.
      */
     public ServeOptions order(EventBroker.Order order) {
-        this.order = Check.notNull("order", order).ordinal();
+        this.order = Check.notNull("order", order).number();
         return this;
     }
 

@@ -28,7 +28,7 @@ abstract class Unix implements Platform {
 
     @Override
     public String fileName() {
-        return "libeventbroker.so.1";
+        return "libeventbroker.so.2";
     }
 
     @Override

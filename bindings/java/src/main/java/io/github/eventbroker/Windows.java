@@ -47,7 +47,7 @@ final class Windows implements Platform {
 
     @Override
     public String fileName() {
-        return "eventbroker-1.dll";
+        return "eventbroker-2.dll";
     }
 
     @Override

@@ -176,9 +176,9 @@ class LibraryTest {
     @Test
     void refusesAnOlderInterface() {
         var error = assertThrows(UnsatisfiedLinkError.class, () -> Library.checkVersion(65536 + 1));
-        assertContains("it has interface version 1.1, but this jar needs 1.", error.getMessage());
-        assertThrows(UnsatisfiedLinkError.class, () -> Library.checkVersion(2 * 65536 + Abi.ABI_MINOR));
-        Library.checkVersion(65536 + Abi.ABI_MINOR + 1);
+        assertContains("it has interface version 1, but this jar needs 2", error.getMessage());
+        assertThrows(UnsatisfiedLinkError.class, () -> Library.checkVersion(3 * 65536 + Abi.ABI_MINOR));
+        Library.checkVersion(2 * 65536 + Abi.ABI_MINOR + 1);
     }
 
     /** A program whose compiled calls fail for the first time at the end of the stack. */

@@ -73,7 +73,7 @@ class WindowsTest {
         for (Process child : children) {
             assertContains("loaded, interrupted: true", outputOf(child));
         }
-        assertEquals("eventbroker-1.dll", onlyCopy().getFileName().toString());
+        assertEquals("eventbroker-2.dll", onlyCopy().getFileName().toString());
     }
 
     @Test
