@@ -1,0 +1,44 @@
+package event
+
+import "time"
+
+// SendOptions are the options of [Broker.Send]. The zero value has the defaults.
+type SendOptions struct {
+	// Key says what the record is about, for example the number of an order. A group ordered [ByKey] handles the
+	// records of a key in order, one at a time. They are in the same partition: the partition that Kafka's Java
+	// producer chooses. Without a key, which is the default, such a group keeps no order, and the partitions take
+	// turns.
+	Key string
+	// Headers carry data beside the payload, for example "traceparent".
+	Headers []Header
+	// Time is the time of the record, from 1970 through 9999. It is truncated to milliseconds.
+	// The default is the current time.
+	Time time.Time
+	// Partition replaces the choice by key. The default is nil.
+	Partition *int
+	// Timeout is how long to wait for room, at most [MaxWait], or [Forever] to wait until the context ends. By default
+	// Send does not wait for room, even if its context has a deadline. This option does not shorten the wait in an
+	// outage; the Timeout with which the broker was opened does.
+	Timeout time.Duration
+	// Delay keeps the record out of its partition for this long, at most [MaxDelay]. Until then it holds
+	// back no other record. Send returns the offset [Delayed], and does not wait for room: a partition can have
+	// as many delayed records as its capacity. The default, 0, means no delay.
+	//
+	// The record joins the order of its key when it is due and a member asks for records. So a later record can
+	// overtake one that is due.
+	Delay time.Duration
+	// NotBefore is Delay with a point in time. Set at most one of the two.
+	NotBefore time.Time
+	// ID makes it safe to repeat the call. While the topic remembers the ID, another record with it is a duplicate:
+	// it is not published, and gets the position of the first. See [Broker.SetIDWindow] for how long that is. An ID
+	// has at most [MaxID] bytes of UTF-8. The default, "", means none.
+	ID string
+	// Replace puts the record in place of a delayed record with the same ID, if there is one. It needs an ID, and
+	// Delay or NotBefore. If the earlier record is published already and its ID is still remembered, the new one
+	// is a duplicate.
+	Replace bool
+	// Latest is for an ID that names a job: the record is never a duplicate, so a repeated call sends it again. It
+	// replaces a delayed record with the same ID. If the earlier record is published already, both are handled. It
+	// needs an ID, but no delay. With Latest, Send does not wait for room. The default is false.
+	Latest bool
+}
