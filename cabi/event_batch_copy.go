@@ -88,7 +88,6 @@ func withRecord(e *entry, frame string, timeout C.int64_t, send func(string, eve
 			Delay:     r.Delay,
 			NotBefore: r.NotBefore,
 			ID:        r.ID,
-			Replace:   r.Replace,
 			Latest:    r.Latest,
 		})
 	})
@@ -123,7 +122,7 @@ func (c *batchCopy) read(form recordForm, frame string, count int) error {
 			record.ID = r.readField("id", "id")
 			record.Delay = duration(C.int64_t(r.readNumber()))
 			record.NotBefore = optionalTime(r.readNumber())
-			record.Replace, record.Latest = r.readReplace()
+			record.Latest = r.readLatest()
 		}
 	}
 	return r.end()
@@ -145,12 +144,12 @@ func (r *recordReader) readField(argument, field string) string {
 	return unsafe.String(unsafe.SliceData(bytes), len(bytes))
 }
 
-func (r *recordReader) readReplace() (replace, latest bool) {
+func (r *recordReader) readLatest() bool {
 	n := r.readNumber()
-	if n < 0 || n > C.EB_EVENT_LATEST {
-		r.failField("replace", "replace", "must be 0, EB_EVENT_REPLACE or EB_EVENT_LATEST")
+	if n != 0 && n != C.EB_EVENT_LATEST {
+		r.failField("latest", "latest", "must be 0 or EB_EVENT_LATEST")
 	}
-	return n == C.EB_EVENT_REPLACE, n == C.EB_EVENT_LATEST
+	return n == C.EB_EVENT_LATEST
 }
 
 // failField names the argument of eb_event_send for a single record, and the field and its record for a batch.

@@ -30,7 +30,6 @@ var sendProbes = map[string]struct {
 	"delay":      {int64(0), int64(day), nil},
 	"not_before": {int64(0), future, nil},
 	"id":         {"", "x", nil},
-	"replace":    {false, true, object{"id": "x", "not_before": future}},
 	"latest":     {false, true, object{"id": "x"}},
 }
 
@@ -87,7 +86,7 @@ func (c modelledCase) call(call ...any) {
 }
 
 // observeSend shows the effect of each option except timeout. The second send shows an id, the two times tell delay
-// from not_before, and the last send tells replace from latest.
+// from not_before, and the last send shows latest after the record is published.
 func (c modelledCase) observeSend(op string, options object) {
 	c.call("create", "t", int64(3))
 	c.call("join", "t", "g", "m")

@@ -202,10 +202,10 @@ func (s *sampleWorker) sendWithID(ctx context.Context, n int) {
 	case 0, 1:
 		_, _ = s.Send(ctx, "t", payload, event.SendOptions{ID: id(), Key: "a"})
 	case 2, 3:
-		_, _ = s.Send(ctx, "t", payload, event.SendOptions{ID: id(), Delay: delay, Replace: n%2 == 0})
+		_, _ = s.Send(ctx, "t", payload, event.SendOptions{ID: id(), Delay: delay, Latest: n%2 == 0})
 	case 4:
 		_, _ = s.SendMany(ctx, "t", []event.ProducerRecord{
-			{Payload: payload, ID: id(), NotBefore: time.Now().Add(delay), Replace: true},
+			{Payload: payload, ID: id(), NotBefore: time.Now().Add(delay), Latest: true},
 			{Payload: payload, ID: id(), Delay: delay},
 			{Payload: payload, ID: id()},
 		}, event.SendManyOptions{})

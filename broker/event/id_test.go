@@ -122,7 +122,7 @@ func TestID_ErrorsNameTheWayOut(t *testing.T) {
 	assert.ErrorContains(t, err, "cancel")
 	_, err = l.SendMany(t.Context(), []ProducerRecord{latest, latest}, SendManyOptions{})
 	assert.ErrorContains(t, err, "latest of record 1")
-	_, err = l.Send(t.Context(), "", SendOptions{Replace: true, Latest: true})
+	_, err = l.Send(t.Context(), "", SendOptions{Latest: true})
 	assert.ErrorContains(t, err, "latest: needs an id")
 
 	must(l.SendMany(t.Context(), make([]ProducerRecord, 2), SendManyOptions{}))
@@ -290,10 +290,10 @@ func TestID_OfARecordInAWindowOutlastsManyOthers(t *testing.T) {
 
 // EX-39. The call has slept without a timer, because the first record waited for room.
 func TestCancel_OfARecordThatWaitsForRoomWakesTheCallsForTheNextOne(t *testing.T) {
-	replacement := SendOptions{ID: "a", Delay: time.Hour, Replace: true}
+	replacement := SendOptions{ID: "a", Delay: time.Hour, Latest: true}
 	for name, remove := range map[string]func(line){
-		"cancel":  func(l line) { must(l.b.Cancel("t", "a")) },
-		"replace": func(l line) { must(l.Send(l.t.Context(), "", replacement)) },
+		"cancel": func(l line) { must(l.b.Cancel("t", "a")) },
+		"latest": func(l line) { must(l.Send(l.t.Context(), "", replacement)) },
 	} {
 		bubble.Test(t, func(t *testing.T) {
 			l := newLine(t, newBroker(t, 2), "t", 1, 0, 0)

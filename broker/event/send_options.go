@@ -1,6 +1,11 @@
 package event
 
-import "time"
+import (
+	"time"
+	"unsafe"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+)
 
 // SendOptions are the options of [Broker.Send]. The zero value has the defaults.
 type SendOptions struct {
@@ -33,12 +38,33 @@ type SendOptions struct {
 	// it is not published, and gets the position of the first. See [Broker.SetIDWindow] for how long that is. An ID
 	// has at most [MaxID] bytes of UTF-8. The default, "", means none.
 	ID string
-	// Replace puts the record in place of a delayed record with the same ID, if there is one. It needs an ID, and
-	// Delay or NotBefore. If the earlier record is published already and its ID is still remembered, the new one
-	// is a duplicate.
-	Replace bool
+	// replace is always false. It gives the struct the layout of its stored form.
+	replace bool //nolint:unused // see above
 	// Latest is for an ID that names a job: the record is never a duplicate, so a repeated call sends it again. It
 	// replaces a delayed record with the same ID. If the earlier record is published already, both are handled. It
 	// needs an ID, but no delay. With Latest, Send does not wait for room. The default is false.
 	Latest bool
+}
+
+// A ProducerRecord is one record of [Broker.SendMany]. Beside the payload, its fields have the meaning and the
+// defaults that they have in [SendOptions].
+type ProducerRecord struct {
+	Payload   string
+	Key       string
+	Headers   []Header
+	Time      time.Time
+	Partition *int
+	Delay     time.Duration
+	NotBefore time.Time
+	ID        string
+	replace   bool //nolint:unused // as in SendOptions
+	Latest    bool
+}
+
+// stored returns the options in the form that calls store. It copies nothing, because every send needs it.
+func (o *SendOptions) stored() *base.SendOptions { return (*base.SendOptions)(unsafe.Pointer(o)) }
+
+// storedRecords is [SendOptions.stored] for a batch.
+func storedRecords(records []ProducerRecord) []base.ProducerRecord {
+	return unsafe.Slice((*base.ProducerRecord)(unsafe.Pointer(unsafe.SliceData(records))), len(records))
 }

@@ -43,21 +43,6 @@ type Receipt = base.Receipt
 //	Sequence int64 // orders the records that are due at the same time
 type DelayedRecord = base.DelayedRecord
 
-// A ProducerRecord is one record of [Broker.SendMany]. Beside the payload, its fields have the meaning and the
-// defaults that they have in [SendOptions]:
-//
-//	Payload   string
-//	Key       string
-//	Headers   []Header
-//	Time      time.Time
-//	Partition *int
-//	Delay     time.Duration
-//	NotBefore time.Time
-//	ID        string
-//	Replace   bool
-//	Latest    bool
-type ProducerRecord = base.ProducerRecord
-
 // A Header is a name with a value. A record may have several headers of the same name. Its fields are:
 //
 //	Name  string

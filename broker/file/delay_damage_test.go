@@ -68,7 +68,7 @@ func TestDamagedDelayedRecords_TheOthersCanBeCancelledReplacedAndListed(t *testi
 			require.ErrorIs(t, err, broker.ErrDamaged, r.ID)
 		case i != 50 && i%3 == 0:
 			receipt, err := b.SendWithReceipt(t.Context(), "t", "new",
-				event.SendOptions{ID: r.ID, Replace: true, NotBefore: records[count-1].NotBefore})
+				event.SendOptions{ID: r.ID, Latest: true, NotBefore: records[count-1].NotBefore})
 			require.NoError(t, err, r.ID)
 			assert.False(t, receipt.Duplicate)
 			assert.True(t, must(b.Cancel("t", r.ID)), r.ID)

@@ -61,7 +61,7 @@ var durableChanges = map[string]func(ctx context.Context, b, other *event.Broker
 	},
 	"a replacement": func(ctx context.Context, b, other *event.Broker) {
 		must(other.Send(ctx, "t", "old", event.SendOptions{ID: "x", Delay: time.Hour}))
-		must(b.Send(ctx, "t", "new", event.SendOptions{ID: "x", Delay: time.Hour, Replace: true}))
+		must(b.Send(ctx, "t", "new", event.SendOptions{ID: "x", Delay: time.Hour, Latest: true}))
 	},
 	"a duplicate": func(ctx context.Context, b, other *event.Broker) {
 		must(other.Send(ctx, "t", "first", event.SendOptions{ID: "x"}))

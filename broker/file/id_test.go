@@ -261,7 +261,7 @@ func TestSalvage_AfterAGapKeepsAReplacementWhoseIDCameAgain(t *testing.T) {
 		must(b.Send(t.Context(), "t", "", event.SendOptions{ID: "a"}))
 		must(b.Publish("t", 0, "needle"))
 		skipAll(b)
-		batch := []event.ProducerRecord{{ID: "a", Delay: time.Hour, Replace: true}, {}}
+		batch := []event.ProducerRecord{{ID: "a", Delay: time.Hour, Latest: true}, {}}
 		must(b.SendMany(t.Context(), "t", batch, event.SendManyOptions{}))
 		require.NoError(t, c.advanceHeader(c.lockedUntil(t.Context())))
 	}, "noodle")

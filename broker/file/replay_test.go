@@ -57,7 +57,7 @@ func TestReplay_OfCancelsIsShortAndReadsNoBlock(t *testing.T) {
 			require.True(t, must(b.Cancel("t", r.ID)))
 			left--
 		case 1:
-			must(b.Send(t.Context(), "t", "", event.SendOptions{ID: r.ID, Replace: true, Delay: time.Hour}))
+			must(b.Send(t.Context(), "t", "", event.SendOptions{ID: r.ID, Latest: true, Delay: time.Hour}))
 		case 2: // with a duplicate
 			must(b.SendMany(t.Context(), "t", []event.ProducerRecord{r, reminder(count + i)}, event.SendManyOptions{}))
 			left++

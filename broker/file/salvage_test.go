@@ -464,7 +464,7 @@ func TestSecondCopy_IsThereAfterClose(t *testing.T) {
 func TestSalvage_AfterAGapGoesOnIfACallNeedsADamagedBlock(t *testing.T) {
 	path := killedFile(t, Options{}, func(b *event.Broker, c *client) {
 		remind := func(id, payload string, hours time.Duration) {
-			o := event.SendOptions{ID: id, Replace: true, Delay: hours * time.Hour}
+			o := event.SendOptions{ID: id, Latest: true, Delay: hours * time.Hour}
 			must(b.Send(t.Context(), "t", fmt.Sprintf("%-900s", payload), o))
 		}
 		for i, payload := range []string{"first", "needle", "lost", "cancelled", "old", "stays"} {

@@ -66,12 +66,12 @@ func (w *sampleWriter) useIDs(b *event.Broker) {
 	require.True(w.t, must(b.Cancel("alarms", "alarm 3")), "in the middle of its run")
 	require.True(w.t, must(b.Cancel("calls", "call 4")))
 	require.True(w.t, must(b.Cancel("calls", "call 2")), "the first of its run")
-	require.False(w.t, w.call(b, 5, event.SendOptions{Delay: 3 * time.Hour, Replace: true}).Duplicate)
+	require.False(w.t, w.call(b, 5, event.SendOptions{Delay: 3 * time.Hour, Latest: true}).Duplicate)
 	must(b.SendManyWithReceipts(w.t.Context(), "calls", []event.ProducerRecord{
 		{ID: "call 9", Payload: "at once"},
 		{ID: "call 9", Payload: "a duplicate in its batch"},
 		{ID: "call 10", Payload: "at a time", NotBefore: time.Now().Add(time.Hour)},
-		{ID: "call 6", Payload: "moved", Delay: 15 * time.Minute, Replace: true},
+		{ID: "call 6", Payload: "moved", Delay: 15 * time.Minute, Latest: true},
 	}, event.SendManyOptions{}))
 	must(b.JoinWith("calls", "work", "caller", event.Rules{}))
 	w.settle(b, "caller", w.take(b, "calls", "caller", 2)[0], event.Ack, event.Settled) // publishes "call 1"

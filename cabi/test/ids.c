@@ -3,9 +3,9 @@
 
 #define FRAME(words) (words), (int64_t)sizeof(words)
 
-/* partition, payload, time, key, headers, id, delay_ms, not_before_ms, replace */
+/* partition, payload, time, key, headers, id, delay_ms, not_before_ms, latest */
 static const int64_t order[] = {-1, 1, 'a', 7, 0, 0, 1, 'i', 0, 0, 0};
-static const int64_t reminder[] = {-1, 1, 'b', 7, 0, 0, 1, 'r', 60000, 0, 1};
+static const int64_t reminder[] = {-1, 1, 'b', 7, 0, 0, 1, 'r', 60000, 0, EB_EVENT_LATEST};
 
 static int is(const eb_event_receipt *r, int64_t offset, int64_t duplicate) {
     return r->partition == 0 && r->offset == offset && r->duplicate == duplicate;
@@ -38,16 +38,18 @@ static void refusals(void) {
     static const int64_t null_payload[] = {-1, -1, 7, 0, 0, 0, 0, 0, 0};
     static const int64_t null_id[] = {-1, 0, 7, 0, 0, -1, 0, 0, 0};
     static const int64_t no_switch[] = {-1, 0, 7, 0, 0, 1, 'i', 1000, 0, 3};
+    static const int64_t one[] = {-1, 0, 7, 0, 0, 1, 'i', 1000, 0, 1};
     eb_event_receipt receipt = {0, 42, 0};
     const uint64_t broker = broker_with_topic(10, 1);
     CHECK_REFUSES(eb_event_send_record(broker, S("t"), FRAME(null_payload), 0, &receipt), "payload");
     CHECK_REFUSES(eb_event_send_record(broker, S("t"), FRAME(null_id), 0, &receipt), "id");
-    CHECK_REFUSES(eb_event_send_record(broker, S("t"), FRAME(no_switch), 0, &receipt), "replace");
+    CHECK_REFUSES(eb_event_send_record(broker, S("t"), FRAME(no_switch), 0, &receipt), "latest");
+    CHECK_REFUSES(eb_event_send_record(broker, S("t"), FRAME(one), 0, &receipt), "latest");
     CHECK_REFUSES(eb_event_send_record(broker, S("t"), FRAME(order), -2, &receipt), "timeout");
     CHECK_REFUSES(eb_event_sender_record(broker, S("t"), FRAME(order), -2, &(uint64_t){0}), "timeout");
     CHECK_REFUSES(eb_event_sender_records(broker, S("t"), FRAME(order), 1, -2, &(uint64_t){0}), "timeout");
     CHECK_FAILS(eb_event_send_records(broker, S("t"), FRAME(no_switch), 1, 0, &receipt), EB_INVALID_ARGUMENT,
-                "invalid argument: records: replace of record 0: must be 0, EB_EVENT_REPLACE or EB_EVENT_LATEST");
+                "invalid argument: records: latest of record 0: must be 0 or EB_EVENT_LATEST");
     CHECK(is(&receipt, 42, 0));
     CHECK_EQ(eb_event_publish(broker, S("t"), 0, S("x")), 0);
     CHECK_EQ(eb_event_close(broker), EB_OK);

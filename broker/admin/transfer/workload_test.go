@@ -151,7 +151,7 @@ func (w *workload) step(group string) {
 		}
 		if n%2 == 0 {
 			o.ID = fmt.Sprint(w.IntN(60))
-			o.Replace = n < 6
+			o.Latest = n < 6
 		}
 		w.log(w.SendWithReceipt(context.Background(), "t", payload, o))
 	case n < 40:

@@ -35,15 +35,15 @@ func TestSend_Replaces(t *testing.T) {
 	assert.Equal(t, "Sent 0 records to orders; skipped 1 duplicate.\n",
 		ok(t, "send", f.home, "orders", "second", "--id", "a"))
 	assert.Equal(t, "Sent 1 record to orders, delayed by 3h0m0s.\n",
-		ok(t, "send", f.home, "orders", "third", "--id", "a", "--delay", "3h", "--replace"))
+		ok(t, "send", f.home, "orders", "third", "--id", "a", "--delay", "3h", "--latest"))
 	delayed := f.records("delayed", f.home, "orders")
 	require.Len(t, delayed, 1)
 	assert.Equal(t, "third", delayed[0].Payload)
 	assert.Greater(t, time.Until(*delayed[0].Due), 2*time.Hour)
 
 	ok(t, "send", f.home, "orders", "published", "--id", "b")
-	assert.Equal(t, "Sent 0 records to orders; skipped 1 duplicate of partition 0, offset 0.\n",
-		ok(t, "send", f.home, "orders", "too late", "--id", "b", "--delay", "1h", "--replace"))
+	assert.Equal(t, "Sent 1 record to orders, delayed by 1h0m0s.\n",
+		ok(t, "send", f.home, "orders", "late", "--id", "b", "--delay", "1h", "--latest"))
 }
 
 func TestSend_TakesIDsFromAField(t *testing.T) {

@@ -53,8 +53,8 @@ A record whose id the topic remembers is a duplicate: send skips and counts it.
 So with --id or --id-field, you can repeat the command within the id window.
 On a cluster, a record with an id also uses --wait to wait for a late answer.
 
---latest and --replace both replace a delayed record with the same id. If that record
-has entered its partition, --latest sends a new record, and --replace is a duplicate.
+--latest replaces a delayed record with the same id. If that record has entered
+its partition, the new record is sent, too.
 
 Text may be UTF-8, UTF-16 or UTF-32, and lines may end with LF, CR LF or CR.
   - Other text needs --encoding, for example windows-1252 for Excel's "ANSI".
@@ -103,7 +103,6 @@ Text may be UTF-8, UTF-16 or UTF-32, and lines may end with LF, CR LF or CR.
 	flags.DurationVar(&f.options.Delay, "delay", 0, "deliver the records after this `TIME`, such as 90s or 2h")
 	flags.StringVar(&f.options.ID, "id", "", "the `ID` of the one record")
 	flags.StringVar(&f.idField, "id-field", "", "take each record's id from the field `NAME` of its JSON payload")
-	flags.BoolVar(&f.options.Replace, "replace", false, "replace a delayed record with the same id; needs --delay")
 	flags.BoolVar(&f.options.Latest, "latest", false, "let the latest record with an id count; it is never a duplicate")
 	flags.IntVar(&f.partition, "partition", 0, "send to the partition `P` (default: by key, or in turn)")
 	flags.DurationVar(&f.options.Timeout, "wait", 0, "wait this `TIME` for room; not with a delay or --latest")
@@ -154,8 +153,6 @@ func (f *sendFlags) checkIDs(cmd *cobra.Command) error {
 		return usagef("--id-field is empty; leave it out to send without ids")
 	case given("id") && len(f.input.args) != 1 && !f.input.whole:
 		return usagef("--id names one record, so it needs one PAYLOAD or --whole; for more records, see --id-field")
-	case f.options.Replace && (!f.hasIDs() || f.options.Delay == 0):
-		return usagef("--replace needs --delay, and --id or --id-field")
 	case f.options.Latest && !f.hasIDs():
 		return usagef("--latest needs --id or --id-field")
 	}

@@ -105,7 +105,7 @@ func (b *batcher) send(ctx context.Context, records []inputRecord) ([]event.Rece
 		o := &r.options
 		batch[i] = event.ProducerRecord{
 			Payload: r.payload, Key: o.Key, Headers: o.Headers, Partition: o.Partition,
-			Delay: o.Delay, ID: o.ID, Replace: o.Replace, Latest: o.Latest,
+			Delay: o.Delay, ID: o.ID, Latest: o.Latest,
 		}
 	}
 	if wait := b.flags.options.Timeout; wait > 0 && b.flags.hasIDs() { // for the late answer of a cluster

@@ -169,15 +169,15 @@ func TestSend_GivesEachRecordOfABatchItsOptions(t *testing.T) {
 		`"key":"k","headers":[{"name":"h","value":"v"}]`))
 
 	job := func(id string, version int) string { return fmt.Sprintf(`{"n": %q, "v": %d}`, id, version) }
-	for version, flag := range []string{"--latest", "--replace", "--latest"} {
+	for version := range 2 {
 		r := f.pipe(asInput(job("a", -1), job("b", version), job("a", version), job("c", version)),
-			"--id-field", "n", "--delay", "1h", flag)
-		assert.Equal(t, "Sent 4 records to orders, delayed by 1h0m0s.\n", r.out, flag)
+			"--id-field", "n", "--delay", "1h", "--latest")
+		assert.Equal(t, "Sent 4 records to orders, delayed by 1h0m0s.\n", r.out)
 		var delayed []string
 		for _, record := range f.records(f.on("delayed")...) {
 			delayed = append(delayed, record.Payload)
 		}
-		assert.ElementsMatch(t, []string{job("a", version), job("b", version), job("c", version)}, delayed, flag)
+		assert.ElementsMatch(t, []string{job("a", version), job("b", version), job("c", version)}, delayed)
 	}
 }
 

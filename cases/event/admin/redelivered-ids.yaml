@@ -30,7 +30,7 @@ cases:
 
   - id: redelivery-frees-its-id-for-reject-and-latest-by-partition
     spec: [EX-36, EX-52, EX-54]
-    why: replace is a duplicate, but latest is not
+    why: a send is a duplicate, but not with latest
     needs: [redelivered_ids]
     new: [9]
     steps:
@@ -45,7 +45,7 @@ cases:
       - {call: [reject_id, t, g, a], returns: true}
       - {call: [forget, t, a], returns: false}
       - {call: [redeliver, t, g, [3]], returns: 1}
-      - {call: [send, t, v, {time: 5, key: k, id: a, not_before: 100, replace: true}], returns: {partition: 0, offset: 0, duplicate: true}}
+      - {call: [send, t, v, {time: 5, key: k, id: a, not_before: 100}], returns: {partition: 0, offset: 0, duplicate: true}}
       - {call: [send, t, v, {time: 5, key: k, id: a, not_before: 100, latest: true}], returns: {partition: 0, offset: -2}}
       - {call: [cancel, t, a], returns: true}
       - {call: [send, t, v, {time: 5, key: k, id: a}], returns: {partition: 0, offset: 1}}
@@ -78,7 +78,7 @@ cases:
 
   - id: redelivery-frees-its-id-for-reject-and-latest-by-key
     spec: [EX-36, EX-52, EX-54]
-    why: replace is a duplicate, but latest is not
+    why: a send is a duplicate, but not with latest
     needs: [redelivered_ids]
     new: [9]
     steps:
@@ -93,7 +93,7 @@ cases:
       - {call: [reject_id, t, g, a], returns: true}
       - {call: [forget, t, a], returns: false}
       - {call: [redeliver, t, g, [3]], returns: 1}
-      - {call: [send, t, v, {time: 5, key: k, id: a, not_before: 100, replace: true}], returns: {partition: 0, offset: 0, duplicate: true}}
+      - {call: [send, t, v, {time: 5, key: k, id: a, not_before: 100}], returns: {partition: 0, offset: 0, duplicate: true}}
       - {call: [send, t, v, {time: 5, key: k, id: a, not_before: 100, latest: true}], returns: {partition: 0, offset: -2}}
       - {call: [cancel, t, a], returns: true}
       - {call: [send, t, v, {time: 5, key: k, id: a}], returns: {partition: 0, offset: 1}}

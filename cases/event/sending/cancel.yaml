@@ -120,89 +120,71 @@ cases:
       - {call: [delayed, t, 0, 0, 1000], returns: []}
 
   - id: replace-moves-a-delayed-record
-    spec: [EX-39]
+    spec: [EX-52]
     why: the new record has its own payload, attributes, partition and time
     new: [9]
     steps:
       - {call: [create, t, 2], returns: true}
       - {call: [join, t, g, m], returns: [0, 1]}
       - {call: [send, t, old, {time: 5, id: x, partition: 0, key: k, not_before: 100}], returns: {partition: 0, offset: -2}}
-      - {call: [send, t, a, {time: 1700000000123, key: "kö", headers: [[b, "1"], [a, "é"]], id: x, partition: 1, not_before: 200, replace: true}], returns: {partition: 1, offset: -2}}
-      - {call: [send, t, c, {time: 5, id: x, not_before: 50, replace: false}], returns: {partition: 1, offset: -2, duplicate: true}}
+      - {call: [send, t, a, {time: 1700000000123, key: "kö", headers: [[b, "1"], [a, "é"]], id: x, partition: 1, not_before: 200, latest: true}], returns: {partition: 1, offset: -2}}
+      - {call: [send, t, c, {time: 5, id: x, not_before: 50, latest: false}], returns: {partition: 1, offset: -2, duplicate: true}}
       - {call: [next_at, t, g, m, [], 64, 199], returns: {settled: [], records: []}}
       - {call: [next_at, t, g, m, [], 64, 200], returns: {settled: [], records: [{topic: t, partition: 1, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {time: 1700000000123, key: "kö", headers: [[b, "1"], [a, "é"]], id: x}}]}}
       - {call: [next_at, t, g, m, [[1, 1, ack, 0]], 0, 0], returns: {settled: [1], records: []}}
       - {call: [next_at, t, g, m, [], 64, 10000000000000], returns: {settled: [], records: []}}
 
   - id: replace-with-a-delay
-    spec: [EX-39]
+    spec: [EX-52]
     why: a timeout does not matter
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
       - {call: [join, t, g, m], returns: [0]}
       - {call: [send, t, a, {time: 5, id: x, not_before: 100}], returns: {partition: 0, offset: -2}}
-      - {call: [send, t, b, {time: 5, id: x, delay: 3600000, replace: true, timeout: 60000}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, b, {time: 5, id: x, delay: 3600000, latest: true, timeout: 60000}], returns: {partition: 0, offset: -2}}
       - {call: [next_at, t, g, m, [], 64, 1000000000000], returns: {settled: [], records: []}}
       - {call: [next_at, t, g, m, [], 64, 10000000000000], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: b, attempt: 1, delivery: 1, attributes: {time: 5, key: "", headers: [], id: x}}]}}
 
-  - id: replace-without-a-delayed-record
-    spec: [EX-39]
-    why: with a new id it is a send, and after the record is published a duplicate
-    new: [9]
-    steps:
-      - {call: [create, t, 1], returns: true}
-      - {call: [join, t, g, m], returns: [0]}
-      - {call: [send, t, a, {time: 5, id: x, not_before: 100, replace: true}], returns: {partition: 0, offset: -2}}
-      - {call: [next_at, t, g, m, [], 64, 100], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {time: 5, key: "", headers: [], id: x}}]}}
-      - {call: [send, t, b, {time: 5, id: x, not_before: 200, replace: true}], returns: {partition: 0, offset: -2, duplicate: true}}
-      - {call: [next_at, t, g, m, [[0, 1, ack, 0]], 0, 0], returns: {settled: [1], records: []}}
-      - {call: [send, t, b, {time: 5, id: x, not_before: 200, replace: true}], returns: {partition: 0, offset: -2, duplicate: true}}
-      - {call: [send, t, c, {time: 5, id: z}], returns: {partition: 0, offset: 1}}
-      - {call: [send, t, d, {time: 5, id: z, not_before: 200, replace: true}], returns: {partition: 0, offset: 1, duplicate: true}}
-      - {call: [delayed, t, 0, 0, 1000], returns: []}
-
-  - id: replace-needs-an-id-and-a-time
-    spec: [EX-39]
+  - id: latest-with-a-wrong-option-replaces-nothing
+    spec: [EX-52]
     why: the old record stays
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
       - {call: [send, t, a, {time: 5, id: x, not_before: 100}], returns: {partition: 0, offset: -2}}
-      - {call: [send, t, b, {time: 5, id: x, replace: true}], raises: invalid_argument}
-      - {call: [send, t, b, {time: 5, id: x, delay: 0, not_before: 0, replace: true}], raises: invalid_argument}
-      - {call: [send, t, b, {time: 5, not_before: 200, replace: true}], raises: invalid_argument}
-      - {call: [send, t, b, {time: 5, id: "", not_before: 200, replace: true}], raises: invalid_argument}
-      - {call: [send, t, b, {time: 5, replace: true}], raises: invalid_argument}
-      - {call: [send, t, b, {time: 5, id: x, not_before: 200, partition: 1, replace: true}], raises: invalid_argument}
-      - {call: [send, t, c, {time: 5, replace: false}], returns: {partition: 0, offset: 0}}
+      - {call: [send, t, b, {time: 5, not_before: 200, latest: true}], raises: invalid_argument}
+      - {call: [send, t, b, {time: 5, id: "", not_before: 200, latest: true}], raises: invalid_argument}
+      - {call: [send, t, b, {time: 5, latest: true}], raises: invalid_argument}
+      - {call: [send, t, b, {time: 5, id: x, not_before: 200, partition: 1, latest: true}], raises: invalid_argument}
+      - {call: [send, t, c, {time: 5, latest: false}], returns: {partition: 0, offset: 0}}
       - {call: [delayed, t, 0, 0, 1000], returns: [{record: {topic: t, partition: 0, offset: -2, payload: a, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: [], id: x}}, due: 100, sequence: 1}]}
 
   - id: replace-uses-the-room-of-the-old-record
-    spec: [EX-39]
+    spec: [EX-52]
     why: if the new record goes to another partition that is full, the old one stays as it was
     new: [1]
     steps:
       - {call: [create, t, 2], returns: true}
       - {call: [send, t, a, {time: 5, id: x, not_before: 100}], returns: {partition: 0, offset: -2}}
       - {call: [send, t, b, {time: 5, id: z, not_before: 100}], returns: {partition: 1, offset: -2}}
-      - {call: [send, t, c, {time: 5, id: x, partition: 1, not_before: 200, replace: true}], raises: full}
+      - {call: [send, t, c, {time: 5, id: x, partition: 1, not_before: 200, latest: true}], raises: full}
       - {call: [send, t, c, {time: 5, id: x}], returns: {partition: 0, offset: -2, duplicate: true}}
       - {call: [delayed, t, 0, 0, 1000], returns: [{record: {topic: t, partition: 0, offset: -2, payload: a, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: [], id: x}}, due: 100, sequence: 1}, {record: {topic: t, partition: 1, offset: -2, payload: b, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: [], id: z}}, due: 100, sequence: 2}]}
-      - {call: [send, t, d, {time: 5, id: z, not_before: 50, replace: true}], returns: {partition: 1, offset: -2}}
+      - {call: [send, t, d, {time: 5, id: z, not_before: 50, latest: true}], returns: {partition: 1, offset: -2}}
       - {call: [delayed, t, 0, 0, 1000], returns: [{record: {topic: t, partition: 1, offset: -2, payload: d, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: [], id: z}}, due: 50, sequence: 3}, {record: {topic: t, partition: 0, offset: -2, payload: a, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: [], id: x}}, due: 100, sequence: 1}]}
 
   - id: replace-in-a-full-broker
-    spec: [EX-39, EX-38]
+    spec: [EX-52, EX-38]
     why: it succeeds if the broker is not full without the old record
     new: [9, {max_bytes: 34}]
     steps:
       - {call: [create, t, 2], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [send, t, b, {time: 5, id: x, partition: 0, not_before: 100}], returns: {partition: 0, offset: -2}}
-      - {call: [send, t, c, {time: 5, id: x, partition: 0, not_before: 200, replace: true}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, c, {time: 5, id: x, partition: 0, not_before: 200, latest: true}], returns: {partition: 0, offset: -2}}
       - {call: [publish, t, 1, a], returns: 0}
-      - {call: [send, t, d, {time: 5, id: x, partition: 0, not_before: 300, replace: true}], raises: full}
+      - {call: [send, t, d, {time: 5, id: x, partition: 0, not_before: 300, latest: true}], raises: full}
       - {call: [delayed, t, 0, 0, 1000], returns: [{record: {topic: t, partition: 0, offset: -2, payload: c, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: [], id: x}}, due: 200, sequence: 1}]}
 
   - id: delayed-lists-by-time-and-sequence
@@ -274,7 +256,7 @@ cases:
       - {call: [next_at, t, g, m, [], 64, 200], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {time: 5, key: "", headers: []}}]}}
       - {call: [send, t, d, {time: 5, id: x, not_before: 300}], returns: {partition: 0, offset: -2}}
       - {call: [delayed, t, 0, 0, 1000], returns: [{record: {topic: t, partition: 0, offset: -2, payload: d, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: [], id: x}}, due: 300, sequence: 1}]}
-      - {call: [send, t, e, {time: 5, id: x, not_before: 400, replace: true}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, e, {time: 5, id: x, not_before: 400, latest: true}], returns: {partition: 0, offset: -2}}
       - {call: [delayed, t, 0, 0, 1000], returns: [{record: {topic: t, partition: 0, offset: -2, payload: e, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: [], id: x}}, due: 400, sequence: 1}]}
 
   - id: delayed-returns-the-whole-record

@@ -75,7 +75,7 @@ cases:
     check: linearizable
 
   - id: concurrent-replace-is-one-step
-    spec: [EB-15, EX-39]
+    spec: [EB-15, EX-52]
     why: no call sees both records or neither
     new: [9]
     before:
@@ -83,7 +83,7 @@ cases:
       - {call: [join, t, g, m], returns: [0]}
       - {call: [send, t, a, {time: 5, id: x, not_before: 100}], returns: {partition: 0, offset: -2}}
     threads:
-      - [[send, t, b, {time: 5, id: x, not_before: 200, replace: true}], [send, t, c, {time: 5, id: x, not_before: 100, replace: true}]]
+      - [[send, t, b, {time: 5, id: x, not_before: 200, latest: true}], [send, t, c, {time: 5, id: x, not_before: 100, latest: true}]]
       - [[send, t, d, {time: 5, id: x}], [send, t, d, {time: 5, id: x}]]
       - [[next_at, t, g, m, [], 1, 100], [details, t]]
     rounds: 100

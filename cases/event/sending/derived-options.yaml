@@ -9,11 +9,11 @@ cases:
     steps:
       - {call: [create, t, 3], returns: true}
       - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send, t, a, {id: "", partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 5, timeout: 0}], returns: {partition: 0, offset: 0}}
-      - {call: [send, t, b, {id: "", partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 5, timeout: 0}], returns: {partition: 0, offset: 1}}
+      - {call: [send, t, a, {id: "", partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 5, timeout: 0}], returns: {partition: 0, offset: 0}}
+      - {call: [send, t, b, {id: "", partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 5, timeout: 0}], returns: {partition: 0, offset: 1}}
       - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {headers: [], key: "", time: 5}}]}}
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
-      - {call: [send, t, c, {id: "", partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 5, timeout: 0}], raises: full}
+      - {call: [send, t, c, {id: "", partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 5, timeout: 0}], raises: full}
 
   - id: written-new-send-beside-key
     spec: [EX-15, EX-27, EX-35, EX-40]
@@ -22,11 +22,11 @@ cases:
     steps:
       - {call: [create, t, 3], returns: true}
       - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send, t, a, {id: "", partition: 0, delay: 0, headers: [], key: k, latest: false, not_before: 0, replace: false, time: 0, timeout: 0}], returns: {partition: 0, offset: 0}}
-      - {call: [send, t, b, {id: "", partition: 0, delay: 0, headers: [], key: k, latest: false, not_before: 0, replace: false, time: 0, timeout: 0}], returns: {partition: 0, offset: 1}}
+      - {call: [send, t, a, {id: "", partition: 0, delay: 0, headers: [], key: k, latest: false, not_before: 0, time: 0, timeout: 0}], returns: {partition: 0, offset: 0}}
+      - {call: [send, t, b, {id: "", partition: 0, delay: 0, headers: [], key: k, latest: false, not_before: 0, time: 0, timeout: 0}], returns: {partition: 0, offset: 1}}
       - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {headers: [], key: k, time: 0}}]}}
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
-      - {call: [send, t, c, {id: "", partition: 0, delay: 0, headers: [], key: k, latest: false, not_before: 0, replace: false, time: 0, timeout: 0}], raises: full}
+      - {call: [send, t, c, {id: "", partition: 0, delay: 0, headers: [], key: k, latest: false, not_before: 0, time: 0, timeout: 0}], raises: full}
 
   - id: written-new-send-beside-headers
     spec: [EX-15, EX-27, EX-35, EX-40]
@@ -35,11 +35,11 @@ cases:
     steps:
       - {call: [create, t, 3], returns: true}
       - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send, t, a, {id: "", partition: 0, delay: 0, headers: [[h, v]], key: "", latest: false, not_before: 0, replace: false, time: 0, timeout: 0}], returns: {partition: 0, offset: 0}}
-      - {call: [send, t, b, {id: "", partition: 0, delay: 0, headers: [[h, v]], key: "", latest: false, not_before: 0, replace: false, time: 0, timeout: 0}], returns: {partition: 0, offset: 1}}
+      - {call: [send, t, a, {id: "", partition: 0, delay: 0, headers: [[h, v]], key: "", latest: false, not_before: 0, time: 0, timeout: 0}], returns: {partition: 0, offset: 0}}
+      - {call: [send, t, b, {id: "", partition: 0, delay: 0, headers: [[h, v]], key: "", latest: false, not_before: 0, time: 0, timeout: 0}], returns: {partition: 0, offset: 1}}
       - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {headers: [[h, v]], key: "", time: 0}}]}}
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
-      - {call: [send, t, c, {id: "", partition: 0, delay: 0, headers: [[h, v]], key: "", latest: false, not_before: 0, replace: false, time: 0, timeout: 0}], raises: full}
+      - {call: [send, t, c, {id: "", partition: 0, delay: 0, headers: [[h, v]], key: "", latest: false, not_before: 0, time: 0, timeout: 0}], raises: full}
 
   - id: written-new-send-beside-partition
     spec: [EX-15, EX-27, EX-35, EX-40]
@@ -48,11 +48,11 @@ cases:
     steps:
       - {call: [create, t, 3], returns: true}
       - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send, t, a, {id: "", partition: 1, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0, timeout: 0}], returns: {partition: 1, offset: 0}}
-      - {call: [send, t, b, {id: "", partition: 1, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0, timeout: 0}], returns: {partition: 1, offset: 1}}
+      - {call: [send, t, a, {id: "", partition: 1, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 0, timeout: 0}], returns: {partition: 1, offset: 0}}
+      - {call: [send, t, b, {id: "", partition: 1, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 0, timeout: 0}], returns: {partition: 1, offset: 1}}
       - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: [{topic: t, partition: 1, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {headers: [], key: "", time: 0}}]}}
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
-      - {call: [send, t, c, {id: "", partition: 1, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0, timeout: 0}], raises: full}
+      - {call: [send, t, c, {id: "", partition: 1, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 0, timeout: 0}], raises: full}
 
   - id: written-new-send-beside-timeout
     spec: [EX-15, EX-27, EX-35, EX-40]
@@ -61,8 +61,8 @@ cases:
     steps:
       - {call: [create, t, 3], returns: true}
       - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send, t, a, {id: "", partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0, timeout: 86400000}], returns: {partition: 0, offset: 0}}
-      - {call: [send, t, b, {id: "", partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0, timeout: 86400000}], returns: {partition: 0, offset: 1}}
+      - {call: [send, t, a, {id: "", partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 0, timeout: 86400000}], returns: {partition: 0, offset: 0}}
+      - {call: [send, t, b, {id: "", partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 0, timeout: 86400000}], returns: {partition: 0, offset: 1}}
       - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {headers: [], key: "", time: 0}}]}}
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
 
@@ -73,11 +73,11 @@ cases:
     steps:
       - {call: [create, t, 3], returns: true}
       - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send, t, a, {id: "", partition: 0, delay: 86400000, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0, timeout: 0}], returns: {partition: 0, offset: -2}}
-      - {call: [send, t, b, {id: "", partition: 0, delay: 86400000, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0, timeout: 0}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, a, {id: "", partition: 0, delay: 86400000, headers: [], key: "", latest: false, not_before: 0, time: 0, timeout: 0}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, b, {id: "", partition: 0, delay: 86400000, headers: [], key: "", latest: false, not_before: 0, time: 0, timeout: 0}], returns: {partition: 0, offset: -2}}
       - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {headers: [], key: "", time: 0}}]}}
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
-      - {call: [send, t, c, {id: "", partition: 0, delay: 86400000, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0, timeout: 0}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, c, {id: "", partition: 0, delay: 86400000, headers: [], key: "", latest: false, not_before: 0, time: 0, timeout: 0}], returns: {partition: 0, offset: -2}}
 
   - id: written-new-send-beside-not-before
     spec: [EX-15, EX-27, EX-35, EX-40]
@@ -86,11 +86,11 @@ cases:
     steps:
       - {call: [create, t, 3], returns: true}
       - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send, t, a, {id: "", partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 10000000000000, replace: false, time: 0, timeout: 0}], returns: {partition: 0, offset: -2}}
-      - {call: [send, t, b, {id: "", partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 10000000000000, replace: false, time: 0, timeout: 0}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, a, {id: "", partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 10000000000000, time: 0, timeout: 0}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, b, {id: "", partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 10000000000000, time: 0, timeout: 0}], returns: {partition: 0, offset: -2}}
       - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: []}}
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {headers: [], key: "", time: 0}}]}}
-      - {call: [send, t, c, {id: "", partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 10000000000000, replace: false, time: 0, timeout: 0}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, c, {id: "", partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 10000000000000, time: 0, timeout: 0}], returns: {partition: 0, offset: -2}}
 
   - id: written-new-send-beside-id
     spec: [EX-15, EX-27, EX-35, EX-40]
@@ -99,24 +99,11 @@ cases:
     steps:
       - {call: [create, t, 3], returns: true}
       - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send, t, a, {id: x, partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0, timeout: 0}], returns: {partition: 0, offset: 0}}
-      - {call: [send, t, b, {id: x, partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0, timeout: 0}], returns: {partition: 0, offset: 0, duplicate: true}}
+      - {call: [send, t, a, {id: x, partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 0, timeout: 0}], returns: {partition: 0, offset: 0}}
+      - {call: [send, t, b, {id: x, partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 0, timeout: 0}], returns: {partition: 0, offset: 0, duplicate: true}}
       - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {id: x, headers: [], key: "", time: 0}}]}}
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
-      - {call: [send, t, c, {id: x, partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0, timeout: 0}], returns: {partition: 0, offset: 0, duplicate: true}}
-
-  - id: written-new-send-beside-replace
-    spec: [EX-15, EX-27, EX-35, EX-40]
-    why: 0, false and empty values mean what they say
-    new: [2]
-    steps:
-      - {call: [create, t, 3], returns: true}
-      - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send, t, a, {id: x, partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 10000000000000, replace: true, time: 0, timeout: 0}], returns: {partition: 0, offset: -2}}
-      - {call: [send, t, b, {id: x, partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 10000000000000, replace: true, time: 0, timeout: 0}], returns: {partition: 0, offset: -2}}
-      - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: []}}
-      - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: b, attempt: 1, delivery: 1, attributes: {id: x, headers: [], key: "", time: 0}}]}}
-      - {call: [send, t, c, {id: x, partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 10000000000000, replace: true, time: 0, timeout: 0}], returns: {partition: 0, offset: -2, duplicate: true}}
+      - {call: [send, t, c, {id: x, partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 0, timeout: 0}], returns: {partition: 0, offset: 0, duplicate: true}}
 
   - id: written-new-send-beside-latest
     spec: [EX-15, EX-27, EX-35, EX-40]
@@ -125,11 +112,11 @@ cases:
     steps:
       - {call: [create, t, 3], returns: true}
       - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send, t, a, {id: x, partition: 0, delay: 0, headers: [], key: "", latest: true, not_before: 0, replace: false, time: 0, timeout: 0}], returns: {partition: 0, offset: 0}}
-      - {call: [send, t, b, {id: x, partition: 0, delay: 0, headers: [], key: "", latest: true, not_before: 0, replace: false, time: 0, timeout: 0}], returns: {partition: 0, offset: 1}}
+      - {call: [send, t, a, {id: x, partition: 0, delay: 0, headers: [], key: "", latest: true, not_before: 0, time: 0, timeout: 0}], returns: {partition: 0, offset: 0}}
+      - {call: [send, t, b, {id: x, partition: 0, delay: 0, headers: [], key: "", latest: true, not_before: 0, time: 0, timeout: 0}], returns: {partition: 0, offset: 1}}
       - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {id: x, headers: [], key: "", time: 0}}]}}
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
-      - {call: [send, t, c, {id: x, partition: 0, delay: 0, headers: [], key: "", latest: true, not_before: 0, replace: false, time: 0, timeout: 0}], raises: full}
+      - {call: [send, t, c, {id: x, partition: 0, delay: 0, headers: [], key: "", latest: true, not_before: 0, time: 0, timeout: 0}], raises: full}
 
   - id: pair-send-time-and-key
     spec: [EX-15, EX-27, EX-35, EX-40]
@@ -221,19 +208,6 @@ cases:
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
       - {call: [send, t, c, {id: x, time: 5}], returns: {partition: 0, offset: 0, duplicate: true}}
 
-  - id: pair-send-time-and-replace
-    spec: [EX-15, EX-27, EX-35, EX-40]
-    why: neither option hides the other
-    new: [2]
-    steps:
-      - {call: [create, t, 3], returns: true}
-      - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send, t, a, {id: x, not_before: 10000000000000, replace: true, time: 5}], returns: {partition: 0, offset: -2}}
-      - {call: [send, t, b, {id: x, not_before: 10000000000000, replace: true, time: 5}], returns: {partition: 1, offset: -2}}
-      - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: []}}
-      - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: [{topic: t, partition: 1, offset: 0, payload: b, attempt: 1, delivery: 1, attributes: {id: x, headers: [], key: "", time: 5}}]}}
-      - {call: [send, t, c, {id: x, not_before: 10000000000000, replace: true, time: 5}], returns: {partition: 1, offset: -2, duplicate: true}}
-
   - id: pair-send-time-and-latest
     spec: [EX-15, EX-27, EX-35, EX-40]
     why: neither option hides the other
@@ -324,19 +298,6 @@ cases:
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
       - {call: [send, t, c, {id: x, key: k, time: 5}], returns: {partition: 2, offset: 0, duplicate: true}}
 
-  - id: pair-send-key-and-replace
-    spec: [EX-15, EX-27, EX-35, EX-40]
-    why: neither option hides the other
-    new: [2]
-    steps:
-      - {call: [create, t, 3], returns: true}
-      - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send, t, a, {id: x, key: k, not_before: 10000000000000, replace: true, time: 5}], returns: {partition: 2, offset: -2}}
-      - {call: [send, t, b, {id: x, key: k, not_before: 10000000000000, replace: true, time: 5}], returns: {partition: 2, offset: -2}}
-      - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: []}}
-      - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: [{topic: t, partition: 2, offset: 0, payload: b, attempt: 1, delivery: 1, attributes: {id: x, headers: [], key: k, time: 5}}]}}
-      - {call: [send, t, c, {id: x, key: k, not_before: 10000000000000, replace: true, time: 5}], returns: {partition: 2, offset: -2, duplicate: true}}
-
   - id: pair-send-key-and-latest
     spec: [EX-15, EX-27, EX-35, EX-40]
     why: neither option hides the other
@@ -414,19 +375,6 @@ cases:
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
       - {call: [send, t, c, {id: x, headers: [[h, v]], time: 5}], returns: {partition: 0, offset: 0, duplicate: true}}
 
-  - id: pair-send-headers-and-replace
-    spec: [EX-15, EX-27, EX-35, EX-40]
-    why: neither option hides the other
-    new: [2]
-    steps:
-      - {call: [create, t, 3], returns: true}
-      - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send, t, a, {id: x, headers: [[h, v]], not_before: 10000000000000, replace: true, time: 5}], returns: {partition: 0, offset: -2}}
-      - {call: [send, t, b, {id: x, headers: [[h, v]], not_before: 10000000000000, replace: true, time: 5}], returns: {partition: 1, offset: -2}}
-      - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: []}}
-      - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: [{topic: t, partition: 1, offset: 0, payload: b, attempt: 1, delivery: 1, attributes: {id: x, headers: [[h, v]], key: "", time: 5}}]}}
-      - {call: [send, t, c, {id: x, headers: [[h, v]], not_before: 10000000000000, replace: true, time: 5}], returns: {partition: 1, offset: -2, duplicate: true}}
-
   - id: pair-send-headers-and-latest
     spec: [EX-15, EX-27, EX-35, EX-40]
     why: neither option hides the other
@@ -491,19 +439,6 @@ cases:
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
       - {call: [send, t, c, {id: x, partition: 1, time: 5}], returns: {partition: 1, offset: 0, duplicate: true}}
 
-  - id: pair-send-partition-and-replace
-    spec: [EX-15, EX-27, EX-35, EX-40]
-    why: neither option hides the other
-    new: [2]
-    steps:
-      - {call: [create, t, 3], returns: true}
-      - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send, t, a, {id: x, partition: 1, not_before: 10000000000000, replace: true, time: 5}], returns: {partition: 1, offset: -2}}
-      - {call: [send, t, b, {id: x, partition: 1, not_before: 10000000000000, replace: true, time: 5}], returns: {partition: 1, offset: -2}}
-      - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: []}}
-      - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: [{topic: t, partition: 1, offset: 0, payload: b, attempt: 1, delivery: 1, attributes: {id: x, headers: [], key: "", time: 5}}]}}
-      - {call: [send, t, c, {id: x, partition: 1, not_before: 10000000000000, replace: true, time: 5}], returns: {partition: 1, offset: -2, duplicate: true}}
-
   - id: pair-send-partition-and-latest
     spec: [EX-15, EX-27, EX-35, EX-40]
     why: neither option hides the other
@@ -553,18 +488,6 @@ cases:
       - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {id: x, headers: [], key: "", time: 5}}]}}
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
 
-  - id: pair-send-timeout-and-replace
-    spec: [EX-15, EX-27, EX-35, EX-40]
-    why: neither option hides the other
-    new: [2]
-    steps:
-      - {call: [create, t, 3], returns: true}
-      - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send, t, a, {id: x, not_before: 10000000000000, replace: true, time: 5, timeout: 86400000}], returns: {partition: 0, offset: -2}}
-      - {call: [send, t, b, {id: x, not_before: 10000000000000, replace: true, time: 5, timeout: 86400000}], returns: {partition: 1, offset: -2}}
-      - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: []}}
-      - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: [{topic: t, partition: 1, offset: 0, payload: b, attempt: 1, delivery: 1, attributes: {id: x, headers: [], key: "", time: 5}}]}}
-
   - id: pair-send-timeout-and-latest
     spec: [EX-15, EX-27, EX-35, EX-40]
     why: neither option hides the other
@@ -603,19 +526,6 @@ cases:
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
       - {call: [send, t, c, {id: x, delay: 86400000, time: 5}], returns: {partition: 0, offset: -2, duplicate: true}}
 
-  - id: pair-send-delay-and-replace
-    spec: [EX-15, EX-27, EX-35, EX-40]
-    why: neither option hides the other
-    new: [2]
-    steps:
-      - {call: [create, t, 3], returns: true}
-      - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send, t, a, {id: x, delay: 86400000, replace: true, time: 5}], returns: {partition: 0, offset: -2}}
-      - {call: [send, t, b, {id: x, delay: 86400000, replace: true, time: 5}], returns: {partition: 1, offset: -2}}
-      - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: [{topic: t, partition: 1, offset: 0, payload: b, attempt: 1, delivery: 1, attributes: {id: x, headers: [], key: "", time: 5}}]}}
-      - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
-      - {call: [send, t, c, {id: x, delay: 86400000, replace: true, time: 5}], returns: {partition: 1, offset: -2, duplicate: true}}
-
   - id: pair-send-delay-and-latest
     spec: [EX-15, EX-27, EX-35, EX-40]
     why: neither option hides the other
@@ -642,19 +552,6 @@ cases:
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {id: x, headers: [], key: "", time: 5}}]}}
       - {call: [send, t, c, {id: x, not_before: 10000000000000, time: 5}], returns: {partition: 0, offset: -2, duplicate: true}}
 
-  - id: pair-send-not-before-and-replace
-    spec: [EX-15, EX-27, EX-35, EX-40]
-    why: neither option hides the other
-    new: [2]
-    steps:
-      - {call: [create, t, 3], returns: true}
-      - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send, t, a, {id: x, not_before: 10000000000000, replace: true, time: 5}], returns: {partition: 0, offset: -2}}
-      - {call: [send, t, b, {id: x, not_before: 10000000000000, replace: true, time: 5}], returns: {partition: 1, offset: -2}}
-      - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: []}}
-      - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: [{topic: t, partition: 1, offset: 0, payload: b, attempt: 1, delivery: 1, attributes: {id: x, headers: [], key: "", time: 5}}]}}
-      - {call: [send, t, c, {id: x, not_before: 10000000000000, replace: true, time: 5}], returns: {partition: 1, offset: -2, duplicate: true}}
-
   - id: pair-send-not-before-and-latest
     spec: [EX-15, EX-27, EX-35, EX-40]
     why: neither option hides the other
@@ -667,19 +564,6 @@ cases:
       - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: []}}
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: [{topic: t, partition: 1, offset: 0, payload: b, attempt: 1, delivery: 1, attributes: {id: x, headers: [], key: "", time: 5}}]}}
       - {call: [send, t, c, {id: x, latest: true, not_before: 10000000000000, time: 5}], returns: {partition: 2, offset: -2}}
-
-  - id: pair-send-id-and-replace
-    spec: [EX-15, EX-27, EX-35, EX-40]
-    why: neither option hides the other
-    new: [2]
-    steps:
-      - {call: [create, t, 3], returns: true}
-      - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send, t, a, {id: x, not_before: 10000000000000, replace: true, time: 5}], returns: {partition: 0, offset: -2}}
-      - {call: [send, t, b, {id: x, not_before: 10000000000000, replace: true, time: 5}], returns: {partition: 1, offset: -2}}
-      - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: []}}
-      - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: [{topic: t, partition: 1, offset: 0, payload: b, attempt: 1, delivery: 1, attributes: {id: x, headers: [], key: "", time: 5}}]}}
-      - {call: [send, t, c, {id: x, not_before: 10000000000000, replace: true, time: 5}], returns: {partition: 1, offset: -2, duplicate: true}}
 
   - id: pair-send-id-and-latest
     spec: [EX-15, EX-27, EX-35, EX-40]
@@ -694,19 +578,6 @@ cases:
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
       - {call: [send, t, c, {id: x, latest: true, time: 5}], returns: {partition: 2, offset: 0}}
 
-  - id: pair-send-replace-and-latest
-    spec: [EX-15, EX-27, EX-35, EX-40]
-    why: neither option hides the other
-    new: [2]
-    steps:
-      - {call: [create, t, 3], returns: true}
-      - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send, t, a, {id: x, latest: true, not_before: 10000000000000, replace: true, time: 5}], returns: {partition: 0, offset: -2}}
-      - {call: [send, t, b, {id: x, latest: true, not_before: 10000000000000, replace: true, time: 5}], returns: {partition: 1, offset: -2}}
-      - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: []}}
-      - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: [{topic: t, partition: 1, offset: 0, payload: b, attempt: 1, delivery: 1, attributes: {id: x, headers: [], key: "", time: 5}}]}}
-      - {call: [send, t, c, {id: x, latest: true, not_before: 10000000000000, replace: true, time: 5}], returns: {partition: 2, offset: -2}}
-
   - id: written-new-send-many-beside-time
     spec: [EX-15, EX-27, EX-35, EX-40]
     why: 0, false and empty values mean what they say
@@ -714,11 +585,11 @@ cases:
     steps:
       - {call: [create, t, 3], returns: true}
       - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send_many, t, [{id: "", partition: 0, payload: a, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 5}], {timeout: 0}], returns: [{partition: 0, offset: 0}]}
-      - {call: [send_many, t, [{id: "", partition: 0, payload: b, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 5}], {timeout: 0}], returns: [{partition: 0, offset: 1}]}
+      - {call: [send_many, t, [{id: "", partition: 0, payload: a, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 5}], {timeout: 0}], returns: [{partition: 0, offset: 0}]}
+      - {call: [send_many, t, [{id: "", partition: 0, payload: b, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 5}], {timeout: 0}], returns: [{partition: 0, offset: 1}]}
       - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {headers: [], key: "", time: 5}}]}}
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
-      - {call: [send_many, t, [{id: "", partition: 0, payload: c, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 5}], {timeout: 0}], raises: full}
+      - {call: [send_many, t, [{id: "", partition: 0, payload: c, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 5}], {timeout: 0}], raises: full}
 
   - id: written-new-send-many-beside-key
     spec: [EX-15, EX-27, EX-35, EX-40]
@@ -727,11 +598,11 @@ cases:
     steps:
       - {call: [create, t, 3], returns: true}
       - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send_many, t, [{id: "", partition: 0, payload: a, delay: 0, headers: [], key: k, latest: false, not_before: 0, replace: false, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: 0}]}
-      - {call: [send_many, t, [{id: "", partition: 0, payload: b, delay: 0, headers: [], key: k, latest: false, not_before: 0, replace: false, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: 1}]}
+      - {call: [send_many, t, [{id: "", partition: 0, payload: a, delay: 0, headers: [], key: k, latest: false, not_before: 0, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: 0}]}
+      - {call: [send_many, t, [{id: "", partition: 0, payload: b, delay: 0, headers: [], key: k, latest: false, not_before: 0, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: 1}]}
       - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {headers: [], key: k, time: 0}}]}}
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
-      - {call: [send_many, t, [{id: "", partition: 0, payload: c, delay: 0, headers: [], key: k, latest: false, not_before: 0, replace: false, time: 0}], {timeout: 0}], raises: full}
+      - {call: [send_many, t, [{id: "", partition: 0, payload: c, delay: 0, headers: [], key: k, latest: false, not_before: 0, time: 0}], {timeout: 0}], raises: full}
 
   - id: written-new-send-many-beside-headers
     spec: [EX-15, EX-27, EX-35, EX-40]
@@ -740,11 +611,11 @@ cases:
     steps:
       - {call: [create, t, 3], returns: true}
       - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send_many, t, [{id: "", partition: 0, payload: a, delay: 0, headers: [[h, v]], key: "", latest: false, not_before: 0, replace: false, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: 0}]}
-      - {call: [send_many, t, [{id: "", partition: 0, payload: b, delay: 0, headers: [[h, v]], key: "", latest: false, not_before: 0, replace: false, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: 1}]}
+      - {call: [send_many, t, [{id: "", partition: 0, payload: a, delay: 0, headers: [[h, v]], key: "", latest: false, not_before: 0, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: 0}]}
+      - {call: [send_many, t, [{id: "", partition: 0, payload: b, delay: 0, headers: [[h, v]], key: "", latest: false, not_before: 0, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: 1}]}
       - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {headers: [[h, v]], key: "", time: 0}}]}}
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
-      - {call: [send_many, t, [{id: "", partition: 0, payload: c, delay: 0, headers: [[h, v]], key: "", latest: false, not_before: 0, replace: false, time: 0}], {timeout: 0}], raises: full}
+      - {call: [send_many, t, [{id: "", partition: 0, payload: c, delay: 0, headers: [[h, v]], key: "", latest: false, not_before: 0, time: 0}], {timeout: 0}], raises: full}
 
   - id: written-new-send-many-beside-partition
     spec: [EX-15, EX-27, EX-35, EX-40]
@@ -753,11 +624,11 @@ cases:
     steps:
       - {call: [create, t, 3], returns: true}
       - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send_many, t, [{id: "", partition: 1, payload: a, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0}], {timeout: 0}], returns: [{partition: 1, offset: 0}]}
-      - {call: [send_many, t, [{id: "", partition: 1, payload: b, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0}], {timeout: 0}], returns: [{partition: 1, offset: 1}]}
+      - {call: [send_many, t, [{id: "", partition: 1, payload: a, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 0}], {timeout: 0}], returns: [{partition: 1, offset: 0}]}
+      - {call: [send_many, t, [{id: "", partition: 1, payload: b, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 0}], {timeout: 0}], returns: [{partition: 1, offset: 1}]}
       - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: [{topic: t, partition: 1, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {headers: [], key: "", time: 0}}]}}
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
-      - {call: [send_many, t, [{id: "", partition: 1, payload: c, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0}], {timeout: 0}], raises: full}
+      - {call: [send_many, t, [{id: "", partition: 1, payload: c, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 0}], {timeout: 0}], raises: full}
 
   - id: written-new-send-many-beside-timeout
     spec: [EX-15, EX-27, EX-35, EX-40]
@@ -766,8 +637,8 @@ cases:
     steps:
       - {call: [create, t, 3], returns: true}
       - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send_many, t, [{id: "", partition: 0, payload: a, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0}], {timeout: 86400000}], returns: [{partition: 0, offset: 0}]}
-      - {call: [send_many, t, [{id: "", partition: 0, payload: b, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0}], {timeout: 86400000}], returns: [{partition: 0, offset: 1}]}
+      - {call: [send_many, t, [{id: "", partition: 0, payload: a, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 0}], {timeout: 86400000}], returns: [{partition: 0, offset: 0}]}
+      - {call: [send_many, t, [{id: "", partition: 0, payload: b, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 0}], {timeout: 86400000}], returns: [{partition: 0, offset: 1}]}
       - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {headers: [], key: "", time: 0}}]}}
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
 
@@ -778,11 +649,11 @@ cases:
     steps:
       - {call: [create, t, 3], returns: true}
       - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send_many, t, [{id: "", partition: 0, payload: a, delay: 86400000, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: -2}]}
-      - {call: [send_many, t, [{id: "", partition: 0, payload: b, delay: 86400000, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: -2}]}
+      - {call: [send_many, t, [{id: "", partition: 0, payload: a, delay: 86400000, headers: [], key: "", latest: false, not_before: 0, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: -2}]}
+      - {call: [send_many, t, [{id: "", partition: 0, payload: b, delay: 86400000, headers: [], key: "", latest: false, not_before: 0, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: -2}]}
       - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {headers: [], key: "", time: 0}}]}}
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
-      - {call: [send_many, t, [{id: "", partition: 0, payload: c, delay: 86400000, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: -2}]}
+      - {call: [send_many, t, [{id: "", partition: 0, payload: c, delay: 86400000, headers: [], key: "", latest: false, not_before: 0, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: -2}]}
 
   - id: written-new-send-many-beside-not-before
     spec: [EX-15, EX-27, EX-35, EX-40]
@@ -791,11 +662,11 @@ cases:
     steps:
       - {call: [create, t, 3], returns: true}
       - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send_many, t, [{id: "", partition: 0, payload: a, delay: 0, headers: [], key: "", latest: false, not_before: 10000000000000, replace: false, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: -2}]}
-      - {call: [send_many, t, [{id: "", partition: 0, payload: b, delay: 0, headers: [], key: "", latest: false, not_before: 10000000000000, replace: false, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: -2}]}
+      - {call: [send_many, t, [{id: "", partition: 0, payload: a, delay: 0, headers: [], key: "", latest: false, not_before: 10000000000000, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: -2}]}
+      - {call: [send_many, t, [{id: "", partition: 0, payload: b, delay: 0, headers: [], key: "", latest: false, not_before: 10000000000000, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: -2}]}
       - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: []}}
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {headers: [], key: "", time: 0}}]}}
-      - {call: [send_many, t, [{id: "", partition: 0, payload: c, delay: 0, headers: [], key: "", latest: false, not_before: 10000000000000, replace: false, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: -2}]}
+      - {call: [send_many, t, [{id: "", partition: 0, payload: c, delay: 0, headers: [], key: "", latest: false, not_before: 10000000000000, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: -2}]}
 
   - id: written-new-send-many-beside-id
     spec: [EX-15, EX-27, EX-35, EX-40]
@@ -804,24 +675,11 @@ cases:
     steps:
       - {call: [create, t, 3], returns: true}
       - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send_many, t, [{id: x, partition: 0, payload: a, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: 0}]}
-      - {call: [send_many, t, [{id: x, partition: 0, payload: b, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: 0, duplicate: true}]}
+      - {call: [send_many, t, [{id: x, partition: 0, payload: a, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: 0}]}
+      - {call: [send_many, t, [{id: x, partition: 0, payload: b, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: 0, duplicate: true}]}
       - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {id: x, headers: [], key: "", time: 0}}]}}
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
-      - {call: [send_many, t, [{id: x, partition: 0, payload: c, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: 0, duplicate: true}]}
-
-  - id: written-new-send-many-beside-replace
-    spec: [EX-15, EX-27, EX-35, EX-40]
-    why: 0, false and empty values mean what they say
-    new: [2]
-    steps:
-      - {call: [create, t, 3], returns: true}
-      - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send_many, t, [{id: x, partition: 0, payload: a, delay: 0, headers: [], key: "", latest: false, not_before: 10000000000000, replace: true, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: -2}]}
-      - {call: [send_many, t, [{id: x, partition: 0, payload: b, delay: 0, headers: [], key: "", latest: false, not_before: 10000000000000, replace: true, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: -2}]}
-      - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: []}}
-      - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: b, attempt: 1, delivery: 1, attributes: {id: x, headers: [], key: "", time: 0}}]}}
-      - {call: [send_many, t, [{id: x, partition: 0, payload: c, delay: 0, headers: [], key: "", latest: false, not_before: 10000000000000, replace: true, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: -2, duplicate: true}]}
+      - {call: [send_many, t, [{id: x, partition: 0, payload: c, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: 0, duplicate: true}]}
 
   - id: written-new-send-many-beside-latest
     spec: [EX-15, EX-27, EX-35, EX-40]
@@ -830,11 +688,11 @@ cases:
     steps:
       - {call: [create, t, 3], returns: true}
       - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send_many, t, [{id: x, partition: 0, payload: a, delay: 0, headers: [], key: "", latest: true, not_before: 0, replace: false, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: 0}]}
-      - {call: [send_many, t, [{id: x, partition: 0, payload: b, delay: 0, headers: [], key: "", latest: true, not_before: 0, replace: false, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: 1}]}
+      - {call: [send_many, t, [{id: x, partition: 0, payload: a, delay: 0, headers: [], key: "", latest: true, not_before: 0, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: 0}]}
+      - {call: [send_many, t, [{id: x, partition: 0, payload: b, delay: 0, headers: [], key: "", latest: true, not_before: 0, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: 1}]}
       - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {id: x, headers: [], key: "", time: 0}}]}}
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
-      - {call: [send_many, t, [{id: x, partition: 0, payload: c, delay: 0, headers: [], key: "", latest: true, not_before: 0, replace: false, time: 0}], {timeout: 0}], raises: full}
+      - {call: [send_many, t, [{id: x, partition: 0, payload: c, delay: 0, headers: [], key: "", latest: true, not_before: 0, time: 0}], {timeout: 0}], raises: full}
 
   - id: pair-send-many-time-and-key
     spec: [EX-15, EX-27, EX-35, EX-40]
@@ -926,19 +784,6 @@ cases:
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
       - {call: [send_many, t, [{id: x, payload: c, time: 5}], {timeout: 0}], returns: [{partition: 0, offset: 0, duplicate: true}]}
 
-  - id: pair-send-many-time-and-replace
-    spec: [EX-15, EX-27, EX-35, EX-40]
-    why: neither option hides the other
-    new: [2]
-    steps:
-      - {call: [create, t, 3], returns: true}
-      - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send_many, t, [{id: x, payload: a, not_before: 10000000000000, replace: true, time: 5}], {timeout: 0}], returns: [{partition: 0, offset: -2}]}
-      - {call: [send_many, t, [{id: x, payload: b, not_before: 10000000000000, replace: true, time: 5}], {timeout: 0}], returns: [{partition: 1, offset: -2}]}
-      - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: []}}
-      - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: [{topic: t, partition: 1, offset: 0, payload: b, attempt: 1, delivery: 1, attributes: {id: x, headers: [], key: "", time: 5}}]}}
-      - {call: [send_many, t, [{id: x, payload: c, not_before: 10000000000000, replace: true, time: 5}], {timeout: 0}], returns: [{partition: 1, offset: -2, duplicate: true}]}
-
   - id: pair-send-many-time-and-latest
     spec: [EX-15, EX-27, EX-35, EX-40]
     why: neither option hides the other
@@ -1029,19 +874,6 @@ cases:
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
       - {call: [send_many, t, [{id: x, payload: c, key: k, time: 5}], {timeout: 0}], returns: [{partition: 2, offset: 0, duplicate: true}]}
 
-  - id: pair-send-many-key-and-replace
-    spec: [EX-15, EX-27, EX-35, EX-40]
-    why: neither option hides the other
-    new: [2]
-    steps:
-      - {call: [create, t, 3], returns: true}
-      - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send_many, t, [{id: x, payload: a, key: k, not_before: 10000000000000, replace: true, time: 5}], {timeout: 0}], returns: [{partition: 2, offset: -2}]}
-      - {call: [send_many, t, [{id: x, payload: b, key: k, not_before: 10000000000000, replace: true, time: 5}], {timeout: 0}], returns: [{partition: 2, offset: -2}]}
-      - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: []}}
-      - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: [{topic: t, partition: 2, offset: 0, payload: b, attempt: 1, delivery: 1, attributes: {id: x, headers: [], key: k, time: 5}}]}}
-      - {call: [send_many, t, [{id: x, payload: c, key: k, not_before: 10000000000000, replace: true, time: 5}], {timeout: 0}], returns: [{partition: 2, offset: -2, duplicate: true}]}
-
   - id: pair-send-many-key-and-latest
     spec: [EX-15, EX-27, EX-35, EX-40]
     why: neither option hides the other
@@ -1119,19 +951,6 @@ cases:
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
       - {call: [send_many, t, [{id: x, payload: c, headers: [[h, v]], time: 5}], {timeout: 0}], returns: [{partition: 0, offset: 0, duplicate: true}]}
 
-  - id: pair-send-many-headers-and-replace
-    spec: [EX-15, EX-27, EX-35, EX-40]
-    why: neither option hides the other
-    new: [2]
-    steps:
-      - {call: [create, t, 3], returns: true}
-      - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send_many, t, [{id: x, payload: a, headers: [[h, v]], not_before: 10000000000000, replace: true, time: 5}], {timeout: 0}], returns: [{partition: 0, offset: -2}]}
-      - {call: [send_many, t, [{id: x, payload: b, headers: [[h, v]], not_before: 10000000000000, replace: true, time: 5}], {timeout: 0}], returns: [{partition: 1, offset: -2}]}
-      - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: []}}
-      - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: [{topic: t, partition: 1, offset: 0, payload: b, attempt: 1, delivery: 1, attributes: {id: x, headers: [[h, v]], key: "", time: 5}}]}}
-      - {call: [send_many, t, [{id: x, payload: c, headers: [[h, v]], not_before: 10000000000000, replace: true, time: 5}], {timeout: 0}], returns: [{partition: 1, offset: -2, duplicate: true}]}
-
   - id: pair-send-many-headers-and-latest
     spec: [EX-15, EX-27, EX-35, EX-40]
     why: neither option hides the other
@@ -1196,19 +1015,6 @@ cases:
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
       - {call: [send_many, t, [{id: x, partition: 1, payload: c, time: 5}], {timeout: 0}], returns: [{partition: 1, offset: 0, duplicate: true}]}
 
-  - id: pair-send-many-partition-and-replace
-    spec: [EX-15, EX-27, EX-35, EX-40]
-    why: neither option hides the other
-    new: [2]
-    steps:
-      - {call: [create, t, 3], returns: true}
-      - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send_many, t, [{id: x, partition: 1, payload: a, not_before: 10000000000000, replace: true, time: 5}], {timeout: 0}], returns: [{partition: 1, offset: -2}]}
-      - {call: [send_many, t, [{id: x, partition: 1, payload: b, not_before: 10000000000000, replace: true, time: 5}], {timeout: 0}], returns: [{partition: 1, offset: -2}]}
-      - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: []}}
-      - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: [{topic: t, partition: 1, offset: 0, payload: b, attempt: 1, delivery: 1, attributes: {id: x, headers: [], key: "", time: 5}}]}}
-      - {call: [send_many, t, [{id: x, partition: 1, payload: c, not_before: 10000000000000, replace: true, time: 5}], {timeout: 0}], returns: [{partition: 1, offset: -2, duplicate: true}]}
-
   - id: pair-send-many-partition-and-latest
     spec: [EX-15, EX-27, EX-35, EX-40]
     why: neither option hides the other
@@ -1258,18 +1064,6 @@ cases:
       - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {id: x, headers: [], key: "", time: 5}}]}}
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
 
-  - id: pair-send-many-timeout-and-replace
-    spec: [EX-15, EX-27, EX-35, EX-40]
-    why: neither option hides the other
-    new: [2]
-    steps:
-      - {call: [create, t, 3], returns: true}
-      - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send_many, t, [{id: x, payload: a, not_before: 10000000000000, replace: true, time: 5}], {timeout: 86400000}], returns: [{partition: 0, offset: -2}]}
-      - {call: [send_many, t, [{id: x, payload: b, not_before: 10000000000000, replace: true, time: 5}], {timeout: 86400000}], returns: [{partition: 1, offset: -2}]}
-      - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: []}}
-      - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: [{topic: t, partition: 1, offset: 0, payload: b, attempt: 1, delivery: 1, attributes: {id: x, headers: [], key: "", time: 5}}]}}
-
   - id: pair-send-many-timeout-and-latest
     spec: [EX-15, EX-27, EX-35, EX-40]
     why: neither option hides the other
@@ -1308,19 +1102,6 @@ cases:
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
       - {call: [send_many, t, [{id: x, payload: c, delay: 86400000, time: 5}], {timeout: 0}], returns: [{partition: 0, offset: -2, duplicate: true}]}
 
-  - id: pair-send-many-delay-and-replace
-    spec: [EX-15, EX-27, EX-35, EX-40]
-    why: neither option hides the other
-    new: [2]
-    steps:
-      - {call: [create, t, 3], returns: true}
-      - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send_many, t, [{id: x, payload: a, delay: 86400000, replace: true, time: 5}], {timeout: 0}], returns: [{partition: 0, offset: -2}]}
-      - {call: [send_many, t, [{id: x, payload: b, delay: 86400000, replace: true, time: 5}], {timeout: 0}], returns: [{partition: 1, offset: -2}]}
-      - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: [{topic: t, partition: 1, offset: 0, payload: b, attempt: 1, delivery: 1, attributes: {id: x, headers: [], key: "", time: 5}}]}}
-      - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
-      - {call: [send_many, t, [{id: x, payload: c, delay: 86400000, replace: true, time: 5}], {timeout: 0}], returns: [{partition: 1, offset: -2, duplicate: true}]}
-
   - id: pair-send-many-delay-and-latest
     spec: [EX-15, EX-27, EX-35, EX-40]
     why: neither option hides the other
@@ -1347,19 +1128,6 @@ cases:
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {id: x, headers: [], key: "", time: 5}}]}}
       - {call: [send_many, t, [{id: x, payload: c, not_before: 10000000000000, time: 5}], {timeout: 0}], returns: [{partition: 0, offset: -2, duplicate: true}]}
 
-  - id: pair-send-many-not-before-and-replace
-    spec: [EX-15, EX-27, EX-35, EX-40]
-    why: neither option hides the other
-    new: [2]
-    steps:
-      - {call: [create, t, 3], returns: true}
-      - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send_many, t, [{id: x, payload: a, not_before: 10000000000000, replace: true, time: 5}], {timeout: 0}], returns: [{partition: 0, offset: -2}]}
-      - {call: [send_many, t, [{id: x, payload: b, not_before: 10000000000000, replace: true, time: 5}], {timeout: 0}], returns: [{partition: 1, offset: -2}]}
-      - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: []}}
-      - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: [{topic: t, partition: 1, offset: 0, payload: b, attempt: 1, delivery: 1, attributes: {id: x, headers: [], key: "", time: 5}}]}}
-      - {call: [send_many, t, [{id: x, payload: c, not_before: 10000000000000, replace: true, time: 5}], {timeout: 0}], returns: [{partition: 1, offset: -2, duplicate: true}]}
-
   - id: pair-send-many-not-before-and-latest
     spec: [EX-15, EX-27, EX-35, EX-40]
     why: neither option hides the other
@@ -1373,19 +1141,6 @@ cases:
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: [{topic: t, partition: 1, offset: 0, payload: b, attempt: 1, delivery: 1, attributes: {id: x, headers: [], key: "", time: 5}}]}}
       - {call: [send_many, t, [{id: x, payload: c, latest: true, not_before: 10000000000000, time: 5}], {timeout: 0}], returns: [{partition: 2, offset: -2}]}
 
-  - id: pair-send-many-id-and-replace
-    spec: [EX-15, EX-27, EX-35, EX-40]
-    why: neither option hides the other
-    new: [2]
-    steps:
-      - {call: [create, t, 3], returns: true}
-      - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send_many, t, [{id: x, payload: a, not_before: 10000000000000, replace: true, time: 5}], {timeout: 0}], returns: [{partition: 0, offset: -2}]}
-      - {call: [send_many, t, [{id: x, payload: b, not_before: 10000000000000, replace: true, time: 5}], {timeout: 0}], returns: [{partition: 1, offset: -2}]}
-      - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: []}}
-      - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: [{topic: t, partition: 1, offset: 0, payload: b, attempt: 1, delivery: 1, attributes: {id: x, headers: [], key: "", time: 5}}]}}
-      - {call: [send_many, t, [{id: x, payload: c, not_before: 10000000000000, replace: true, time: 5}], {timeout: 0}], returns: [{partition: 1, offset: -2, duplicate: true}]}
-
   - id: pair-send-many-id-and-latest
     spec: [EX-15, EX-27, EX-35, EX-40]
     why: neither option hides the other
@@ -1398,16 +1153,3 @@ cases:
       - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {id: x, headers: [], key: "", time: 5}}, {topic: t, partition: 1, offset: 0, payload: b, attempt: 1, delivery: 2, attributes: {id: x, headers: [], key: "", time: 5}}]}}
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
       - {call: [send_many, t, [{id: x, payload: c, latest: true, time: 5}], {timeout: 0}], returns: [{partition: 2, offset: 0}]}
-
-  - id: pair-send-many-replace-and-latest
-    spec: [EX-15, EX-27, EX-35, EX-40]
-    why: neither option hides the other
-    new: [2]
-    steps:
-      - {call: [create, t, 3], returns: true}
-      - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send_many, t, [{id: x, payload: a, latest: true, not_before: 10000000000000, replace: true, time: 5}], {timeout: 0}], returns: [{partition: 0, offset: -2}]}
-      - {call: [send_many, t, [{id: x, payload: b, latest: true, not_before: 10000000000000, replace: true, time: 5}], {timeout: 0}], returns: [{partition: 1, offset: -2}]}
-      - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: []}}
-      - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: [{topic: t, partition: 1, offset: 0, payload: b, attempt: 1, delivery: 1, attributes: {id: x, headers: [], key: "", time: 5}}]}}
-      - {call: [send_many, t, [{id: x, payload: c, latest: true, not_before: 10000000000000, replace: true, time: 5}], {timeout: 0}], returns: [{partition: 2, offset: -2}]}

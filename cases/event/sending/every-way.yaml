@@ -60,8 +60,8 @@ cases:
     steps:
       - {call: [create, t, 4], returns: true}
       - {call: [send_many, t, [{payload: a, time: 5, partition: 2, id: a, not_before: 1800000000456}], {timeout: 8000}], returns: [{partition: 2, offset: -2}]}
-      - {call: [send_many, t, [{payload: b, time: 5, partition: 2, id: a, not_before: 1800000000456, replace: false}], {timeout: 8000}], returns: [{partition: 2, offset: -2, duplicate: true}]}
-      - {call: [send_many, t, [{payload: {hex: ff00}, time: 1700000000123, key: {hex: fe}, headers: [[b, {hex: "80"}], [a, v]], partition: 2, id: a, not_before: 1800000000457, replace: true}], {timeout: 8000}], returns: [{partition: 2, offset: -2}]}
+      - {call: [send_many, t, [{payload: b, time: 5, partition: 2, id: a, not_before: 1800000000456, latest: false}], {timeout: 8000}], returns: [{partition: 2, offset: -2, duplicate: true}]}
+      - {call: [send_many, t, [{payload: {hex: ff00}, time: 1700000000123, key: {hex: fe}, headers: [[b, {hex: "80"}], [a, v]], partition: 2, id: a, not_before: 1800000000457, latest: true}], {timeout: 8000}], returns: [{partition: 2, offset: -2}]}
       - {call: [delayed, t, 0, 0, 9], returns: [{record: {topic: t, partition: 2, offset: -2, payload: {hex: ff00}, attempt: 0, delivery: 0, attributes: {time: 1700000000123, key: {hex: fe}, headers: [[b, {hex: "80"}], [a, v]], id: a}}, due: 1800000000457, sequence: 1}]}
 
   - id: delayed-batch-without-a-timeout-keeps-the-whole-record
@@ -81,8 +81,8 @@ cases:
     steps:
       - {call: [create, t, 4], returns: true}
       - {call: [send_many, t, [{payload: a, time: 5, partition: 2, id: a, not_before: 1800000000456}], {timeout: 0}], returns: [{partition: 2, offset: -2}]}
-      - {call: [send_many, t, [{payload: b, time: 5, partition: 2, id: a, not_before: 1800000000456, replace: false}], {timeout: 0}], returns: [{partition: 2, offset: -2, duplicate: true}]}
-      - {call: [send_many, t, [{payload: {hex: ff00}, time: 1700000000123, key: {hex: fe}, headers: [[b, {hex: "80"}], [a, v]], partition: 2, id: a, not_before: 1800000000457, replace: true}], {timeout: 0}], returns: [{partition: 2, offset: -2}]}
+      - {call: [send_many, t, [{payload: b, time: 5, partition: 2, id: a, not_before: 1800000000456, latest: false}], {timeout: 0}], returns: [{partition: 2, offset: -2, duplicate: true}]}
+      - {call: [send_many, t, [{payload: {hex: ff00}, time: 1700000000123, key: {hex: fe}, headers: [[b, {hex: "80"}], [a, v]], partition: 2, id: a, not_before: 1800000000457, latest: true}], {timeout: 0}], returns: [{partition: 2, offset: -2}]}
       - {call: [delayed, t, 0, 0, 9], returns: [{record: {topic: t, partition: 2, offset: -2, payload: {hex: ff00}, attempt: 0, delivery: 0, attributes: {time: 1700000000123, key: {hex: fe}, headers: [[b, {hex: "80"}], [a, v]], id: a}}, due: 1800000000457, sequence: 1}]}
 
   - id: next-with-a-timeout-keeps-the-whole-record

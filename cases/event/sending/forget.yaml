@@ -174,7 +174,7 @@ cases:
 
   - id: latest-replaces-a-delayed-record
     spec: [EX-52, EX-39]
-    why: it uses the room of the old record, and wins over replace
+    why: it uses the room of the old record
     new: [1]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -183,8 +183,8 @@ cases:
       - {call: [send, t, b, {time: 5, id: x, not_before: 100, latest: true}], returns: {partition: 0, offset: -2}}
       - {call: [send, t, c, {time: 5, id: x, not_before: 100, latest: false}], returns: {partition: 0, offset: -2, duplicate: true}}
       - {call: [next_at, t, g, m, [], 64, 100], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: b, attempt: 1, delivery: 1, attributes: {time: 5, key: "", headers: [], id: x}}]}}
-      - {call: [send, t, d, {time: 5, id: x, not_before: 200, replace: true}], returns: {partition: 0, offset: -2, duplicate: true}}
-      - {call: [send, t, e, {time: 5, id: x, not_before: 200, replace: true, latest: true}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, d, {time: 5, id: x, not_before: 200}], returns: {partition: 0, offset: -2, duplicate: true}}
+      - {call: [send, t, e, {time: 5, id: x, not_before: 200, latest: true}], returns: {partition: 0, offset: -2}}
       - {call: [delayed, t, 0, 0, 1000], returns: [{record: {topic: t, partition: 0, offset: -2, payload: e, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: [], id: x}}, due: 200, sequence: 1}]}
 
   - id: latest-and-then-cancel-frees-the-id
@@ -252,7 +252,7 @@ cases:
       - {call: [send, t, a, {time: 5, id: w}], returns: {partition: 0, offset: 0}}
       - {call: [send, t, a, {time: 5, id: x}], returns: {partition: 0, offset: 1}}
       - {call: [send, t, a, {time: 5, id: z, not_before: 100}], returns: {partition: 0, offset: -2}}
-      - {call: [send_many, t, [{payload: b, time: 5, id: w, not_before: 2000, replace: true}, {payload: c, time: 5, id: x, not_before: 2000, latest: true}, {payload: d, time: 5, id: z, not_before: 2000, latest: true}, {payload: e, time: 5, id: x}], {timeout: 0}], returns: [{partition: 0, offset: 0, duplicate: true}, {partition: 0, offset: -2}, {partition: 0, offset: -2}, {partition: 0, offset: -2, duplicate: true}]}
+      - {call: [send_many, t, [{payload: b, time: 5, id: w, not_before: 2000}, {payload: c, time: 5, id: x, not_before: 2000, latest: true}, {payload: d, time: 5, id: z, not_before: 2000, latest: true}, {payload: e, time: 5, id: x}], {timeout: 0}], returns: [{partition: 0, offset: 0, duplicate: true}, {partition: 0, offset: -2}, {partition: 0, offset: -2}, {partition: 0, offset: -2, duplicate: true}]}
       - {call: [send_many, t, [{payload: f, time: 5, id: v}, {payload: f, time: 5, id: v, not_before: 2000, latest: true}], {timeout: 0}], raises: invalid_argument}
       - {call: [send_many, t, [{payload: f, time: 5, latest: true}], {timeout: 0}], raises: invalid_argument}
       - {call: [delayed, t, 0, 0, 1000], returns: [{record: {topic: t, partition: 0, offset: -2, payload: c, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: [], id: x}}, due: 2000, sequence: 1}, {record: {topic: t, partition: 0, offset: -2, payload: d, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: [], id: z}}, due: 2000, sequence: 2}]}
@@ -269,7 +269,7 @@ cases:
       - {call: [send, t, b, {time: 5, id: x, partition: 0, latest: true, timeout: 60000}], returns: {partition: 0, offset: 1}}
       - {call: [send, t, c, {time: 5, id: x}], returns: {partition: 0, offset: 1, duplicate: true}}
       - {call: [send, t, d, {time: 5, id: z, partition: 1, not_before: 100}], returns: {partition: 1, offset: -2}}
-      - {call: [send, t, e, {time: 5, id: z, replace: true, latest: true}], returns: {partition: 0, offset: 2}}
+      - {call: [send, t, e, {time: 5, id: z, latest: true}], returns: {partition: 0, offset: 2}}
       - {call: [delayed, t, 0, 0, 1000], returns: []}
       - {call: [send, t, f, {time: 5, id: z}], returns: {partition: 0, offset: 2, duplicate: true}}
       - {call: [send, t, g, {time: 5}], returns: {partition: 1, offset: 0}}
@@ -360,7 +360,7 @@ cases:
       - {call: [delayed, t, 0, 0, 1000], returns: [{record: {topic: t, partition: 0, offset: -2, payload: a, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: [], id: z}}, due: 100, sequence: 2}]}
       - {call: [cancel_keeping_id, t, z], returns: true}
       - {call: [send, t, a, {time: 5, id: "xö"}], returns: {partition: 1, offset: -2, duplicate: true}}
-      - {call: [send, t, a, {time: 5, id: "xö", not_before: 100, replace: true}], returns: {partition: 1, offset: -2, duplicate: true}}
+      - {call: [send, t, a, {time: 5, id: "xö", not_before: 100}], returns: {partition: 1, offset: -2, duplicate: true}}
       - {call: [cancel, t, z], returns: false}
       - {call: [forget, t, "xö"], returns: true}
       - {call: [send, t, b, {time: 5, id: "xö", partition: 0}], returns: {partition: 0, offset: 0}}

@@ -14,7 +14,7 @@ cases:
       - {call: [delayed, t, 0, 0, 9], returns: [{record: {topic: t, partition: 1, offset: -2, payload: b, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: {set: true}, sequence: 3}, {record: {topic: t, partition: 0, offset: -2, payload: a, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: {set: true}, sequence: 4}]}
 
   - id: replace-and-cancel-beside-a-redelivery-with-the-same-id
-    spec: [EX-39, EX-36]
+    spec: [EX-52, EX-39, EX-36]
     why: the delayed record is replaced, and the dead letter gets the id only after cancel
     needs: [redelivered_ids]
     new: [9]
@@ -27,7 +27,7 @@ cases:
       - {call: [next_at, t, g, m, [[0, 1, reject, 0]], 0, 0], returns: {settled: [1], records: []}}
       - {call: [send, t, b, {time: 5, id: x, not_before: 100}], returns: {partition: 0, offset: -2}}
       - {call: [redeliver, t, g, [1]], returns: 1}
-      - {call: [send, t, c, {time: 5, id: x, not_before: 100, replace: true}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, c, {time: 5, id: x, not_before: 100, latest: true}], returns: {partition: 0, offset: -2}}
       - {call: [cancel, t, x], returns: true}
       - {call: [send, t, d, {time: 5, id: x}], returns: {partition: 0, offset: 0, duplicate: true}}
 

@@ -58,7 +58,7 @@ cases:
     new: [9]
     steps:
       - {call: [create, t, 2], returns: true}
-      - {call: [send_many, t, [{payload: a, time: 5, not_before: 200}, {payload: b, time: 5}, {payload: c, time: 5, not_before: 100}, {payload: d, time: 5, not_before: 200}, {payload: e, time: 5, delay: 0, not_before: 0, replace: false}], {timeout: 0}], returns: [{partition: 0, offset: -2}, {partition: 1, offset: 0}, {partition: 0, offset: -2}, {partition: 1, offset: -2}, {partition: 0, offset: 0}]}
+      - {call: [send_many, t, [{payload: a, time: 5, not_before: 200}, {payload: b, time: 5}, {payload: c, time: 5, not_before: 100}, {payload: d, time: 5, not_before: 200}, {payload: e, time: 5, delay: 0, not_before: 0, latest: false}], {timeout: 0}], returns: [{partition: 0, offset: -2}, {partition: 1, offset: 0}, {partition: 0, offset: -2}, {partition: 1, offset: -2}, {partition: 0, offset: 0}]}
       - {call: [delayed, t, 0, 0, 1000], returns: [{record: {topic: t, partition: 0, offset: -2, payload: c, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 100, sequence: 2}, {record: {topic: t, partition: 0, offset: -2, payload: a, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 200, sequence: 1}, {record: {topic: t, partition: 1, offset: -2, payload: d, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 200, sequence: 3}]}
 
   - id: batch-counts-delays-from-the-current-time
@@ -140,9 +140,9 @@ cases:
     steps:
       - {call: [create, t, 2], returns: true}
       - {call: [send_many, t, [{payload: a, time: 5, id: x, not_before: 100}, {payload: b, time: 5, id: z, not_before: 100}], {timeout: 0}], returns: [{partition: 0, offset: -2}, {partition: 1, offset: -2}]}
-      - {call: [send_many, t, [{payload: c, time: 5, id: x, partition: 1, not_before: 300, replace: true}, {payload: d, time: 5, id: z, partition: 0, not_before: 200, replace: true}, {payload: e, time: 5, id: x}], {timeout: 0}], returns: [{partition: 1, offset: -2}, {partition: 0, offset: -2}, {partition: 1, offset: -2, duplicate: true}]}
+      - {call: [send_many, t, [{payload: c, time: 5, id: x, partition: 1, not_before: 300, latest: true}, {payload: d, time: 5, id: z, partition: 0, not_before: 200, latest: true}, {payload: e, time: 5, id: x}], {timeout: 0}], returns: [{partition: 1, offset: -2}, {partition: 0, offset: -2}, {partition: 1, offset: -2, duplicate: true}]}
       - {call: [delayed, t, 0, 0, 1000], returns: [{record: {topic: t, partition: 0, offset: -2, payload: d, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: [], id: z}}, due: 200, sequence: 2}, {record: {topic: t, partition: 1, offset: -2, payload: c, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: [], id: x}}, due: 300, sequence: 1}]}
-      - {call: [send_many, t, [{payload: f, time: 5, id: z, not_before: 400, replace: true}, {payload: g, time: 5, id: x, not_before: 400}], {timeout: 0}], returns: [{partition: 0, offset: -2}, {partition: 1, offset: -2, duplicate: true}]}
+      - {call: [send_many, t, [{payload: f, time: 5, id: z, not_before: 400, latest: true}, {payload: g, time: 5, id: x, not_before: 400}], {timeout: 0}], returns: [{partition: 0, offset: -2}, {partition: 1, offset: -2, duplicate: true}]}
       - {call: [delayed, t, 0, 0, 1000], returns: [{record: {topic: t, partition: 1, offset: -2, payload: c, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: [], id: x}}, due: 300, sequence: 1}, {record: {topic: t, partition: 0, offset: -2, payload: f, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: [], id: z}}, due: 400, sequence: 3}]}
 
   - id: batch-that-fails-replaces-nothing
@@ -153,9 +153,9 @@ cases:
       - {call: [create, t, 1], returns: true}
       - {call: [send, t, a, {time: 5, id: x, not_before: 100}], returns: {partition: 0, offset: -2}}
       - {call: [send, t, b, {time: 5}], returns: {partition: 0, offset: 0}}
-      - {call: [send_many, t, [{payload: c, time: 5, id: x, not_before: 200, replace: true}, {payload: d, time: 5}], {timeout: 0}], raises: full}
-      - {call: [send_many, t, [{payload: c, time: 5, id: x}, {payload: d, time: 5, id: x, not_before: 200, replace: true}], {timeout: 0}], raises: invalid_argument}
-      - {call: [send_many, t, [{payload: c, time: 5, id: z}, {payload: d, time: 5, id: z, not_before: 200, replace: true}], {timeout: 0}], raises: invalid_argument}
+      - {call: [send_many, t, [{payload: c, time: 5, id: x, not_before: 200, latest: true}, {payload: d, time: 5}], {timeout: 0}], raises: full}
+      - {call: [send_many, t, [{payload: c, time: 5, id: x}, {payload: d, time: 5, id: x, not_before: 200, latest: true}], {timeout: 0}], raises: invalid_argument}
+      - {call: [send_many, t, [{payload: c, time: 5, id: z}, {payload: d, time: 5, id: z, not_before: 200, latest: true}], {timeout: 0}], raises: invalid_argument}
       - {call: [delayed, t, 0, 0, 1000], returns: [{record: {topic: t, partition: 0, offset: -2, payload: a, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: [], id: x}}, due: 100, sequence: 1}]}
 
   - id: batch-replaces-in-a-full-broker
@@ -167,7 +167,7 @@ cases:
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [send, t, {repeat: x, times: 200}, {time: 5, id: x, not_before: 100}], returns: {partition: 0, offset: -2}}
       - {call: [send_many, t, [{payload: b, time: 5}, {payload: c, time: 5, id: x, not_before: 200}], {timeout: 0}], raises: full}
-      - {call: [send_many, t, [{payload: b, time: 5}, {payload: c, time: 5, id: x, not_before: 200, replace: true}], {timeout: 0}], returns: [{partition: 0, offset: 1}, {partition: 0, offset: -2}]}
+      - {call: [send_many, t, [{payload: b, time: 5}, {payload: c, time: 5, id: x, not_before: 200, latest: true}], {timeout: 0}], returns: [{partition: 0, offset: 1}, {partition: 0, offset: -2}]}
 
   - id: batch-while-ids-fill-the-broker
     spec: [EX-40, EX-38]

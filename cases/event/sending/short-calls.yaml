@@ -77,7 +77,6 @@ cases:
           - {call: [send, way$(i), {repeat: x, times: 1025}], raises: invalid_argument}
           - {call: [send_many, way$(i), [{payload: a}, {payload: {repeat: x, times: 1025}}]], raises: invalid_argument}
           - {call: [send, way$(i), {repeat: x, times: 1017}, {key: k}], raises: invalid_argument}
-          - {call: [send, way$(i), a, {replace: true}], raises: invalid_argument}
           - {call: [send, way$(i), a, {latest: true}], raises: invalid_argument}
           - {call: [send, way$(i), a, {partition: 1}], raises: invalid_argument}
           - {call: [send, way$(i), a, {partition: -1}], raises: invalid_argument}

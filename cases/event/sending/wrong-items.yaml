@@ -61,8 +61,8 @@ cases:
       - {call: [send_many, t, [{payload: a, time: 5, id: x}, {payload: b, time: 5, not_before: -1}, {payload: c, time: 5, id: z, not_before: 100}], {timeout: 0}], raises: invalid_argument}
       - {call: [send_many, t, [{payload: a, time: 5, id: x}, {payload: b, time: 5, not_before: 253402300800000}, {payload: c, time: 5, id: z, not_before: 100}], {timeout: 0}], raises: invalid_argument}
       - {call: [send_many, t, [{payload: a, time: 5, id: x}, {payload: b, time: 5, delay: 1, not_before: 1}, {payload: c, time: 5, id: z, not_before: 100}], {timeout: 0}], raises: invalid_argument}
-      - {call: [send_many, t, [{payload: a, time: 5, id: x}, {payload: b, time: 5, id: w, replace: true}, {payload: c, time: 5, id: z, not_before: 100}], {timeout: 0}], raises: invalid_argument}
-      - {call: [send_many, t, [{payload: a, time: 5, id: x}, {payload: b, time: 5, not_before: 100, replace: true}, {payload: c, time: 5, id: z, not_before: 100}], {timeout: 0}], raises: invalid_argument}
+      - {call: [send_many, t, [{payload: a, time: 5, id: x}, {payload: b, time: 5, latest: true}, {payload: c, time: 5, id: z, not_before: 100}], {timeout: 0}], raises: invalid_argument}
+      - {call: [send_many, t, [{payload: a, time: 5, id: x}, {payload: b, time: 5, not_before: 100, latest: true}, {payload: c, time: 5, id: z, not_before: 100}], {timeout: 0}], raises: invalid_argument}
       - {call: [send_many, t, [{payload: a, time: 5, id: x}, {payload: b, time: 5, id: x, partition: 3}, {payload: c, time: 5, id: z, not_before: 100}], {timeout: 0}], raises: invalid_argument}
       - {call: [send_many, t, [{payload: a, time: 5, id: x}, {payload: b, time: 5, id: w}, {payload: c, time: 5, id: z, not_before: 100}], {timeout: 0}], returns: [{partition: 0, offset: 0}, {partition: 1, offset: 0}, {partition: 2, offset: -2}]}
 
@@ -82,7 +82,7 @@ cases:
     steps:
       - {call: [create, t, 1], returns: true}
       - {call: [send, t, a, {time: 5, id: x}], returns: {partition: 0, offset: 0}}
-      - {call: [send_many, t, [{payload: a, time: 5, id: x, not_before: 100, latest: true}, {payload: b, time: 5, id: w, replace: true}, {payload: c, time: 5}], {timeout: 0}], raises: invalid_argument}
+      - {call: [send_many, t, [{payload: a, time: 5, id: x, not_before: 100, latest: true}, {payload: b, time: 5, latest: true}, {payload: c, time: 5}], {timeout: 0}], raises: invalid_argument}
       - {call: [send_many, t, [{payload: a, time: 5, id: x, not_before: 100, latest: true}, {payload: b, time: 5, not_before: 100, latest: true}, {payload: c, time: 5}], {timeout: 0}], raises: invalid_argument}
       - {call: [send_many, t, [{payload: a, time: 5, id: x, not_before: 100, latest: true}, {payload: b, time: 5, id: x, not_before: 100, latest: true}, {payload: c, time: 5}], {timeout: 0}], raises: invalid_argument}
       - {call: [send, t, a, {time: 5, id: x}], returns: {partition: 0, offset: 0, duplicate: true}}

@@ -9,11 +9,11 @@ cases:
     steps:
       - {call: [create, t, 3], returns: true}
       - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send, t, a, {id: "", partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 5, timeout: 0}], returns: {partition: 0, offset: 0}}
-      - {call: [send, t, b, {id: "", partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 5, timeout: 0}], returns: {partition: 0, offset: 1}}
+      - {call: [send, t, a, {id: "", partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 5, timeout: 0}], returns: {partition: 0, offset: 0}}
+      - {call: [send, t, b, {id: "", partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 5, timeout: 0}], returns: {partition: 0, offset: 1}}
       - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {headers: [], key: "", time: 5}}]}}
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
-      - {call: [send, t, c, {id: "", partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 5, timeout: 0}], raises: full}
+      - {call: [send, t, c, {id: "", partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 5, timeout: 0}], raises: full}
 
   - id: written-at-send-beside-key
     spec: [EX-15, EX-27, EX-35, EX-40]
@@ -22,11 +22,11 @@ cases:
     steps:
       - {call: [create, t, 3], returns: true}
       - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send, t, a, {id: "", partition: 0, delay: 0, headers: [], key: k, latest: false, not_before: 0, replace: false, time: 0, timeout: 0}], returns: {partition: 0, offset: 0}}
-      - {call: [send, t, b, {id: "", partition: 0, delay: 0, headers: [], key: k, latest: false, not_before: 0, replace: false, time: 0, timeout: 0}], returns: {partition: 0, offset: 1}}
+      - {call: [send, t, a, {id: "", partition: 0, delay: 0, headers: [], key: k, latest: false, not_before: 0, time: 0, timeout: 0}], returns: {partition: 0, offset: 0}}
+      - {call: [send, t, b, {id: "", partition: 0, delay: 0, headers: [], key: k, latest: false, not_before: 0, time: 0, timeout: 0}], returns: {partition: 0, offset: 1}}
       - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {headers: [], key: k, time: 0}}]}}
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
-      - {call: [send, t, c, {id: "", partition: 0, delay: 0, headers: [], key: k, latest: false, not_before: 0, replace: false, time: 0, timeout: 0}], raises: full}
+      - {call: [send, t, c, {id: "", partition: 0, delay: 0, headers: [], key: k, latest: false, not_before: 0, time: 0, timeout: 0}], raises: full}
 
   - id: written-at-send-beside-headers
     spec: [EX-15, EX-27, EX-35, EX-40]
@@ -35,11 +35,11 @@ cases:
     steps:
       - {call: [create, t, 3], returns: true}
       - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send, t, a, {id: "", partition: 0, delay: 0, headers: [[h, v]], key: "", latest: false, not_before: 0, replace: false, time: 0, timeout: 0}], returns: {partition: 0, offset: 0}}
-      - {call: [send, t, b, {id: "", partition: 0, delay: 0, headers: [[h, v]], key: "", latest: false, not_before: 0, replace: false, time: 0, timeout: 0}], returns: {partition: 0, offset: 1}}
+      - {call: [send, t, a, {id: "", partition: 0, delay: 0, headers: [[h, v]], key: "", latest: false, not_before: 0, time: 0, timeout: 0}], returns: {partition: 0, offset: 0}}
+      - {call: [send, t, b, {id: "", partition: 0, delay: 0, headers: [[h, v]], key: "", latest: false, not_before: 0, time: 0, timeout: 0}], returns: {partition: 0, offset: 1}}
       - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {headers: [[h, v]], key: "", time: 0}}]}}
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
-      - {call: [send, t, c, {id: "", partition: 0, delay: 0, headers: [[h, v]], key: "", latest: false, not_before: 0, replace: false, time: 0, timeout: 0}], raises: full}
+      - {call: [send, t, c, {id: "", partition: 0, delay: 0, headers: [[h, v]], key: "", latest: false, not_before: 0, time: 0, timeout: 0}], raises: full}
 
   - id: written-at-send-beside-partition
     spec: [EX-15, EX-27, EX-35, EX-40]
@@ -48,11 +48,11 @@ cases:
     steps:
       - {call: [create, t, 3], returns: true}
       - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send, t, a, {id: "", partition: 1, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0, timeout: 0}], returns: {partition: 1, offset: 0}}
-      - {call: [send, t, b, {id: "", partition: 1, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0, timeout: 0}], returns: {partition: 1, offset: 1}}
+      - {call: [send, t, a, {id: "", partition: 1, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 0, timeout: 0}], returns: {partition: 1, offset: 0}}
+      - {call: [send, t, b, {id: "", partition: 1, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 0, timeout: 0}], returns: {partition: 1, offset: 1}}
       - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: [{topic: t, partition: 1, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {headers: [], key: "", time: 0}}]}}
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
-      - {call: [send, t, c, {id: "", partition: 1, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0, timeout: 0}], raises: full}
+      - {call: [send, t, c, {id: "", partition: 1, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 0, timeout: 0}], raises: full}
 
   - id: written-at-send-beside-timeout
     spec: [EX-15, EX-27, EX-35, EX-40]
@@ -61,8 +61,8 @@ cases:
     steps:
       - {call: [create, t, 3], returns: true}
       - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send, t, a, {id: "", partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0, timeout: 86400000}], returns: {partition: 0, offset: 0}}
-      - {call: [send, t, b, {id: "", partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0, timeout: 86400000}], returns: {partition: 0, offset: 1}}
+      - {call: [send, t, a, {id: "", partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 0, timeout: 86400000}], returns: {partition: 0, offset: 0}}
+      - {call: [send, t, b, {id: "", partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 0, timeout: 86400000}], returns: {partition: 0, offset: 1}}
       - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {headers: [], key: "", time: 0}}]}}
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
 
@@ -73,11 +73,11 @@ cases:
     steps:
       - {call: [create, t, 3], returns: true}
       - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send, t, a, {id: "", partition: 0, delay: 86400000, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0, timeout: 0}], returns: {partition: 0, offset: -2}}
-      - {call: [send, t, b, {id: "", partition: 0, delay: 86400000, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0, timeout: 0}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, a, {id: "", partition: 0, delay: 86400000, headers: [], key: "", latest: false, not_before: 0, time: 0, timeout: 0}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, b, {id: "", partition: 0, delay: 86400000, headers: [], key: "", latest: false, not_before: 0, time: 0, timeout: 0}], returns: {partition: 0, offset: -2}}
       - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {headers: [], key: "", time: 0}}]}}
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
-      - {call: [send, t, c, {id: "", partition: 0, delay: 86400000, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0, timeout: 0}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, c, {id: "", partition: 0, delay: 86400000, headers: [], key: "", latest: false, not_before: 0, time: 0, timeout: 0}], returns: {partition: 0, offset: -2}}
 
   - id: written-at-send-beside-not-before
     spec: [EX-15, EX-27, EX-35, EX-40]
@@ -86,11 +86,11 @@ cases:
     steps:
       - {call: [create, t, 3], returns: true}
       - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send, t, a, {id: "", partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 10000000000000, replace: false, time: 0, timeout: 0}], returns: {partition: 0, offset: -2}}
-      - {call: [send, t, b, {id: "", partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 10000000000000, replace: false, time: 0, timeout: 0}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, a, {id: "", partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 10000000000000, time: 0, timeout: 0}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, b, {id: "", partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 10000000000000, time: 0, timeout: 0}], returns: {partition: 0, offset: -2}}
       - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: []}}
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {headers: [], key: "", time: 0}}]}}
-      - {call: [send, t, c, {id: "", partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 10000000000000, replace: false, time: 0, timeout: 0}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, c, {id: "", partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 10000000000000, time: 0, timeout: 0}], returns: {partition: 0, offset: -2}}
 
   - id: written-at-send-beside-id
     spec: [EX-15, EX-27, EX-35, EX-40]
@@ -99,24 +99,11 @@ cases:
     steps:
       - {call: [create, t, 3], returns: true}
       - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send, t, a, {id: x, partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0, timeout: 0}], returns: {partition: 0, offset: 0}}
-      - {call: [send, t, b, {id: x, partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0, timeout: 0}], returns: {partition: 0, offset: 0, duplicate: true}}
+      - {call: [send, t, a, {id: x, partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 0, timeout: 0}], returns: {partition: 0, offset: 0}}
+      - {call: [send, t, b, {id: x, partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 0, timeout: 0}], returns: {partition: 0, offset: 0, duplicate: true}}
       - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {id: x, headers: [], key: "", time: 0}}]}}
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
-      - {call: [send, t, c, {id: x, partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0, timeout: 0}], returns: {partition: 0, offset: 0, duplicate: true}}
-
-  - id: written-at-send-beside-replace
-    spec: [EX-15, EX-27, EX-35, EX-40]
-    why: 0, false and empty values mean what they say
-    new: [2, {at: ""}]
-    steps:
-      - {call: [create, t, 3], returns: true}
-      - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send, t, a, {id: x, partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 10000000000000, replace: true, time: 0, timeout: 0}], returns: {partition: 0, offset: -2}}
-      - {call: [send, t, b, {id: x, partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 10000000000000, replace: true, time: 0, timeout: 0}], returns: {partition: 0, offset: -2}}
-      - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: []}}
-      - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: b, attempt: 1, delivery: 1, attributes: {id: x, headers: [], key: "", time: 0}}]}}
-      - {call: [send, t, c, {id: x, partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 10000000000000, replace: true, time: 0, timeout: 0}], returns: {partition: 0, offset: -2, duplicate: true}}
+      - {call: [send, t, c, {id: x, partition: 0, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 0, timeout: 0}], returns: {partition: 0, offset: 0, duplicate: true}}
 
   - id: written-at-send-beside-latest
     spec: [EX-15, EX-27, EX-35, EX-40]
@@ -125,11 +112,11 @@ cases:
     steps:
       - {call: [create, t, 3], returns: true}
       - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send, t, a, {id: x, partition: 0, delay: 0, headers: [], key: "", latest: true, not_before: 0, replace: false, time: 0, timeout: 0}], returns: {partition: 0, offset: 0}}
-      - {call: [send, t, b, {id: x, partition: 0, delay: 0, headers: [], key: "", latest: true, not_before: 0, replace: false, time: 0, timeout: 0}], returns: {partition: 0, offset: 1}}
+      - {call: [send, t, a, {id: x, partition: 0, delay: 0, headers: [], key: "", latest: true, not_before: 0, time: 0, timeout: 0}], returns: {partition: 0, offset: 0}}
+      - {call: [send, t, b, {id: x, partition: 0, delay: 0, headers: [], key: "", latest: true, not_before: 0, time: 0, timeout: 0}], returns: {partition: 0, offset: 1}}
       - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {id: x, headers: [], key: "", time: 0}}]}}
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
-      - {call: [send, t, c, {id: x, partition: 0, delay: 0, headers: [], key: "", latest: true, not_before: 0, replace: false, time: 0, timeout: 0}], raises: full}
+      - {call: [send, t, c, {id: x, partition: 0, delay: 0, headers: [], key: "", latest: true, not_before: 0, time: 0, timeout: 0}], raises: full}
 
   - id: pair-send-waits-with-each-option
     spec: [EX-17, EX-27, EX-40, EX-52]
@@ -168,10 +155,6 @@ cases:
       - {call: [create_group, id, g], returns: true}
       - {call: [send_many, id, [{payload: a, time: 5}, {payload: a, time: 5}, {payload: a, time: 5}, {payload: a, time: 5}], {timeout: 0}], returns: [{partition: 0, offset: 0}, {partition: 1, offset: 0}, {partition: 0, offset: 1}, {partition: 1, offset: 1}]}
       - {call: [start, [note, id, [send, id, b, {id: x, time: 5, timeout: 8000}]]], returns: null}
-      - {call: [create, replace, 2], returns: true}
-      - {call: [create_group, replace, g], returns: true}
-      - {call: [send_many, replace, [{payload: a, not_before: 10000000000000, time: 5}, {payload: a, not_before: 10000000000000, time: 5}, {payload: a, not_before: 10000000000000, time: 5}, {payload: a, not_before: 10000000000000, time: 5}], {timeout: 0}], returns: [{partition: 0, offset: -2}, {partition: 1, offset: -2}, {partition: 0, offset: -2}, {partition: 1, offset: -2}]}
-      - {call: [send, replace, b, {id: x, not_before: 10000000000000, replace: true, time: 5, timeout: 86400000}], raises: full}
       - {call: [create, latest, 2], returns: true}
       - {call: [create_group, latest, g], returns: true}
       - {call: [send_many, latest, [{payload: a, time: 5}, {payload: a, time: 5}, {payload: a, time: 5}, {payload: a, time: 5}], {timeout: 0}], returns: [{partition: 0, offset: 0}, {partition: 1, offset: 0}, {partition: 0, offset: 1}, {partition: 1, offset: 1}]}
@@ -219,11 +202,11 @@ cases:
     steps:
       - {call: [create, t, 3], returns: true}
       - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send_many, t, [{id: "", partition: 0, payload: a, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 5}], {timeout: 0}], returns: [{partition: 0, offset: 0}]}
-      - {call: [send_many, t, [{id: "", partition: 0, payload: b, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 5}], {timeout: 0}], returns: [{partition: 0, offset: 1}]}
+      - {call: [send_many, t, [{id: "", partition: 0, payload: a, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 5}], {timeout: 0}], returns: [{partition: 0, offset: 0}]}
+      - {call: [send_many, t, [{id: "", partition: 0, payload: b, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 5}], {timeout: 0}], returns: [{partition: 0, offset: 1}]}
       - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {headers: [], key: "", time: 5}}]}}
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
-      - {call: [send_many, t, [{id: "", partition: 0, payload: c, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 5}], {timeout: 0}], raises: full}
+      - {call: [send_many, t, [{id: "", partition: 0, payload: c, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 5}], {timeout: 0}], raises: full}
 
   - id: written-at-send-many-beside-key
     spec: [EX-15, EX-27, EX-35, EX-40]
@@ -232,11 +215,11 @@ cases:
     steps:
       - {call: [create, t, 3], returns: true}
       - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send_many, t, [{id: "", partition: 0, payload: a, delay: 0, headers: [], key: k, latest: false, not_before: 0, replace: false, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: 0}]}
-      - {call: [send_many, t, [{id: "", partition: 0, payload: b, delay: 0, headers: [], key: k, latest: false, not_before: 0, replace: false, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: 1}]}
+      - {call: [send_many, t, [{id: "", partition: 0, payload: a, delay: 0, headers: [], key: k, latest: false, not_before: 0, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: 0}]}
+      - {call: [send_many, t, [{id: "", partition: 0, payload: b, delay: 0, headers: [], key: k, latest: false, not_before: 0, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: 1}]}
       - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {headers: [], key: k, time: 0}}]}}
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
-      - {call: [send_many, t, [{id: "", partition: 0, payload: c, delay: 0, headers: [], key: k, latest: false, not_before: 0, replace: false, time: 0}], {timeout: 0}], raises: full}
+      - {call: [send_many, t, [{id: "", partition: 0, payload: c, delay: 0, headers: [], key: k, latest: false, not_before: 0, time: 0}], {timeout: 0}], raises: full}
 
   - id: written-at-send-many-beside-headers
     spec: [EX-15, EX-27, EX-35, EX-40]
@@ -245,11 +228,11 @@ cases:
     steps:
       - {call: [create, t, 3], returns: true}
       - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send_many, t, [{id: "", partition: 0, payload: a, delay: 0, headers: [[h, v]], key: "", latest: false, not_before: 0, replace: false, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: 0}]}
-      - {call: [send_many, t, [{id: "", partition: 0, payload: b, delay: 0, headers: [[h, v]], key: "", latest: false, not_before: 0, replace: false, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: 1}]}
+      - {call: [send_many, t, [{id: "", partition: 0, payload: a, delay: 0, headers: [[h, v]], key: "", latest: false, not_before: 0, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: 0}]}
+      - {call: [send_many, t, [{id: "", partition: 0, payload: b, delay: 0, headers: [[h, v]], key: "", latest: false, not_before: 0, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: 1}]}
       - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {headers: [[h, v]], key: "", time: 0}}]}}
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
-      - {call: [send_many, t, [{id: "", partition: 0, payload: c, delay: 0, headers: [[h, v]], key: "", latest: false, not_before: 0, replace: false, time: 0}], {timeout: 0}], raises: full}
+      - {call: [send_many, t, [{id: "", partition: 0, payload: c, delay: 0, headers: [[h, v]], key: "", latest: false, not_before: 0, time: 0}], {timeout: 0}], raises: full}
 
   - id: written-at-send-many-beside-partition
     spec: [EX-15, EX-27, EX-35, EX-40]
@@ -258,11 +241,11 @@ cases:
     steps:
       - {call: [create, t, 3], returns: true}
       - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send_many, t, [{id: "", partition: 1, payload: a, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0}], {timeout: 0}], returns: [{partition: 1, offset: 0}]}
-      - {call: [send_many, t, [{id: "", partition: 1, payload: b, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0}], {timeout: 0}], returns: [{partition: 1, offset: 1}]}
+      - {call: [send_many, t, [{id: "", partition: 1, payload: a, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 0}], {timeout: 0}], returns: [{partition: 1, offset: 0}]}
+      - {call: [send_many, t, [{id: "", partition: 1, payload: b, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 0}], {timeout: 0}], returns: [{partition: 1, offset: 1}]}
       - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: [{topic: t, partition: 1, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {headers: [], key: "", time: 0}}]}}
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
-      - {call: [send_many, t, [{id: "", partition: 1, payload: c, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0}], {timeout: 0}], raises: full}
+      - {call: [send_many, t, [{id: "", partition: 1, payload: c, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 0}], {timeout: 0}], raises: full}
 
   - id: written-at-send-many-beside-timeout
     spec: [EX-15, EX-27, EX-35, EX-40]
@@ -271,8 +254,8 @@ cases:
     steps:
       - {call: [create, t, 3], returns: true}
       - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send_many, t, [{id: "", partition: 0, payload: a, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0}], {timeout: 86400000}], returns: [{partition: 0, offset: 0}]}
-      - {call: [send_many, t, [{id: "", partition: 0, payload: b, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0}], {timeout: 86400000}], returns: [{partition: 0, offset: 1}]}
+      - {call: [send_many, t, [{id: "", partition: 0, payload: a, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 0}], {timeout: 86400000}], returns: [{partition: 0, offset: 0}]}
+      - {call: [send_many, t, [{id: "", partition: 0, payload: b, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 0}], {timeout: 86400000}], returns: [{partition: 0, offset: 1}]}
       - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {headers: [], key: "", time: 0}}]}}
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
 
@@ -283,11 +266,11 @@ cases:
     steps:
       - {call: [create, t, 3], returns: true}
       - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send_many, t, [{id: "", partition: 0, payload: a, delay: 86400000, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: -2}]}
-      - {call: [send_many, t, [{id: "", partition: 0, payload: b, delay: 86400000, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: -2}]}
+      - {call: [send_many, t, [{id: "", partition: 0, payload: a, delay: 86400000, headers: [], key: "", latest: false, not_before: 0, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: -2}]}
+      - {call: [send_many, t, [{id: "", partition: 0, payload: b, delay: 86400000, headers: [], key: "", latest: false, not_before: 0, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: -2}]}
       - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {headers: [], key: "", time: 0}}]}}
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
-      - {call: [send_many, t, [{id: "", partition: 0, payload: c, delay: 86400000, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: -2}]}
+      - {call: [send_many, t, [{id: "", partition: 0, payload: c, delay: 86400000, headers: [], key: "", latest: false, not_before: 0, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: -2}]}
 
   - id: written-at-send-many-beside-not-before
     spec: [EX-15, EX-27, EX-35, EX-40]
@@ -296,11 +279,11 @@ cases:
     steps:
       - {call: [create, t, 3], returns: true}
       - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send_many, t, [{id: "", partition: 0, payload: a, delay: 0, headers: [], key: "", latest: false, not_before: 10000000000000, replace: false, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: -2}]}
-      - {call: [send_many, t, [{id: "", partition: 0, payload: b, delay: 0, headers: [], key: "", latest: false, not_before: 10000000000000, replace: false, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: -2}]}
+      - {call: [send_many, t, [{id: "", partition: 0, payload: a, delay: 0, headers: [], key: "", latest: false, not_before: 10000000000000, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: -2}]}
+      - {call: [send_many, t, [{id: "", partition: 0, payload: b, delay: 0, headers: [], key: "", latest: false, not_before: 10000000000000, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: -2}]}
       - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: []}}
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {headers: [], key: "", time: 0}}]}}
-      - {call: [send_many, t, [{id: "", partition: 0, payload: c, delay: 0, headers: [], key: "", latest: false, not_before: 10000000000000, replace: false, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: -2}]}
+      - {call: [send_many, t, [{id: "", partition: 0, payload: c, delay: 0, headers: [], key: "", latest: false, not_before: 10000000000000, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: -2}]}
 
   - id: written-at-send-many-beside-id
     spec: [EX-15, EX-27, EX-35, EX-40]
@@ -309,24 +292,11 @@ cases:
     steps:
       - {call: [create, t, 3], returns: true}
       - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send_many, t, [{id: x, partition: 0, payload: a, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: 0}]}
-      - {call: [send_many, t, [{id: x, partition: 0, payload: b, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: 0, duplicate: true}]}
+      - {call: [send_many, t, [{id: x, partition: 0, payload: a, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: 0}]}
+      - {call: [send_many, t, [{id: x, partition: 0, payload: b, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: 0, duplicate: true}]}
       - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {id: x, headers: [], key: "", time: 0}}]}}
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
-      - {call: [send_many, t, [{id: x, partition: 0, payload: c, delay: 0, headers: [], key: "", latest: false, not_before: 0, replace: false, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: 0, duplicate: true}]}
-
-  - id: written-at-send-many-beside-replace
-    spec: [EX-15, EX-27, EX-35, EX-40]
-    why: 0, false and empty values mean what they say
-    new: [2, {at: ""}]
-    steps:
-      - {call: [create, t, 3], returns: true}
-      - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send_many, t, [{id: x, partition: 0, payload: a, delay: 0, headers: [], key: "", latest: false, not_before: 10000000000000, replace: true, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: -2}]}
-      - {call: [send_many, t, [{id: x, partition: 0, payload: b, delay: 0, headers: [], key: "", latest: false, not_before: 10000000000000, replace: true, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: -2}]}
-      - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: []}}
-      - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: b, attempt: 1, delivery: 1, attributes: {id: x, headers: [], key: "", time: 0}}]}}
-      - {call: [send_many, t, [{id: x, partition: 0, payload: c, delay: 0, headers: [], key: "", latest: false, not_before: 10000000000000, replace: true, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: -2, duplicate: true}]}
+      - {call: [send_many, t, [{id: x, partition: 0, payload: c, delay: 0, headers: [], key: "", latest: false, not_before: 0, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: 0, duplicate: true}]}
 
   - id: written-at-send-many-beside-latest
     spec: [EX-15, EX-27, EX-35, EX-40]
@@ -335,11 +305,11 @@ cases:
     steps:
       - {call: [create, t, 3], returns: true}
       - {call: [join, t, g, m], returns: [0, 1, 2]}
-      - {call: [send_many, t, [{id: x, partition: 0, payload: a, delay: 0, headers: [], key: "", latest: true, not_before: 0, replace: false, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: 0}]}
-      - {call: [send_many, t, [{id: x, partition: 0, payload: b, delay: 0, headers: [], key: "", latest: true, not_before: 0, replace: false, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: 1}]}
+      - {call: [send_many, t, [{id: x, partition: 0, payload: a, delay: 0, headers: [], key: "", latest: true, not_before: 0, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: 0}]}
+      - {call: [send_many, t, [{id: x, partition: 0, payload: b, delay: 0, headers: [], key: "", latest: true, not_before: 0, time: 0}], {timeout: 0}], returns: [{partition: 0, offset: 1}]}
       - {call: [next_at, t, g, m, [], 9, 9999999999999], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {id: x, headers: [], key: "", time: 0}}]}}
       - {call: [next_at, t, g, m, [], 9, 10000000000000], returns: {settled: [], records: []}}
-      - {call: [send_many, t, [{id: x, partition: 0, payload: c, delay: 0, headers: [], key: "", latest: true, not_before: 0, replace: false, time: 0}], {timeout: 0}], raises: full}
+      - {call: [send_many, t, [{id: x, partition: 0, payload: c, delay: 0, headers: [], key: "", latest: true, not_before: 0, time: 0}], {timeout: 0}], raises: full}
 
   - id: pair-send-many-waits-with-each-option
     spec: [EX-17, EX-27, EX-40, EX-52]
@@ -378,10 +348,6 @@ cases:
       - {call: [create_group, id, g], returns: true}
       - {call: [send_many, id, [{payload: a, time: 5}, {payload: a, time: 5}, {payload: a, time: 5}, {payload: a, time: 5}], {timeout: 0}], returns: [{partition: 0, offset: 0}, {partition: 1, offset: 0}, {partition: 0, offset: 1}, {partition: 1, offset: 1}]}
       - {call: [start, [note, id, [send_many, id, [{id: x, payload: b, time: 5}], {timeout: 8000}]]], returns: null}
-      - {call: [create, replace, 2], returns: true}
-      - {call: [create_group, replace, g], returns: true}
-      - {call: [send_many, replace, [{payload: a, not_before: 10000000000000, time: 5}, {payload: a, not_before: 10000000000000, time: 5}, {payload: a, not_before: 10000000000000, time: 5}, {payload: a, not_before: 10000000000000, time: 5}], {timeout: 0}], returns: [{partition: 0, offset: -2}, {partition: 1, offset: -2}, {partition: 0, offset: -2}, {partition: 1, offset: -2}]}
-      - {call: [send_many, replace, [{id: x, payload: b, not_before: 10000000000000, replace: true, time: 5}], {timeout: 86400000}], raises: full}
       - {call: [create, latest, 2], returns: true}
       - {call: [create_group, latest, g], returns: true}
       - {call: [send_many, latest, [{payload: a, time: 5}, {payload: a, time: 5}, {payload: a, time: 5}, {payload: a, time: 5}], {timeout: 0}], returns: [{partition: 0, offset: 0}, {partition: 1, offset: 0}, {partition: 0, offset: 1}, {partition: 1, offset: 1}]}

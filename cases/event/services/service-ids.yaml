@@ -98,6 +98,6 @@ cases:
       - {call: [create, t, 1], returns: true}
       - {call: [send, t, a, {time: 5, id: x, not_before: 10000000000000}], returns: {partition: 0, offset: -2}}
       - {call: [serve, s, t, g, []], returns: null}
-      - {call: [send, t, b, {time: 5, id: x, delay: 20, replace: true}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, b, {time: 5, id: x, delay: 20, latest: true}], returns: {partition: 0, offset: -2}}
       - {call: [service_idle, s, null], returns: null}
       - {call: [handled, s], returns: [[0, 0, b, 1]]}

@@ -71,7 +71,7 @@ cases:
       - {call: [create, t, 2], returns: true}
       - {call: [send, t, a, {time: 5, id: x, not_before: 100}], returns: {partition: 0, offset: -2}}
       - {call: [send, t, b, {time: 5, not_before: 100}], returns: {partition: 1, offset: -2}}
-      - {call: [send, t, c, {time: 5, id: x, not_before: 100, replace: true}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, c, {time: 5, id: x, not_before: 100, latest: true}], returns: {partition: 0, offset: -2}}
       - {call: [send, t, d, {time: 5, id: z, not_before: 100}], returns: {partition: 1, offset: -2}}
       - {call: [cancel, t, z], returns: true}
       - {call: [backup, copy], returns: null}

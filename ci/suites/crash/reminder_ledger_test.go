@@ -4,6 +4,7 @@ package crash
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 )
@@ -19,15 +20,25 @@ type reminderLedger struct {
 
 type reminder struct {
 	states   []reminderState
-	call     *reminderCall // has no answer yet
-	notified string        // the payload that a notifier has got
-	position string        // of that record
+	call     *reminderCall     // has no answer yet
+	notified map[string]string // the payloads that notifiers have got => the positions of their records
 }
 
-// The zero reminderState stands for an id that the topic does not remember.
+// A reminderState without a payload stands for an id that the topic does not remember.
 type reminderState struct {
 	payload   string
 	published bool
+	earlier   string // the payloads that were published before a later record took the id, each with a blank after it
+}
+
+// fits reports whether exactly this payload is delayed, and exactly those are published.
+func (s reminderState) fits(delayed string, notified map[string]string) bool {
+	published := strings.Fields(s.earlier)
+	if s.published {
+		published, s.payload = append(published, s.payload), ""
+	}
+	slices.Sort(published)
+	return s.payload == delayed && slices.Equal(published, slices.Sorted(maps.Keys(notified)))
 }
 
 type reminderCall struct{ verb, payload string }
@@ -42,15 +53,17 @@ func newReminderLedger(base *ledger) *reminderLedger {
 	return l
 }
 
-// apply returns the state after the call, and whether the call changes it (EX-35, EX-39).
+// apply returns the state after the call, and whether the call changes it (EX-35, EX-39, EX-52).
 func (c reminderCall) apply(s reminderState) (after reminderState, changed bool) {
 	switch {
+	case s.published && c.verb == "replace":
+		return reminderState{payload: c.payload, earlier: s.earlier + s.payload + " "}, true
 	case s.published, c.verb == "send" && s.payload != "":
 		return s, false
 	case c.verb == "cancel":
-		return reminderState{}, s.payload != ""
+		return reminderState{earlier: s.earlier}, s.payload != ""
 	default:
-		return reminderState{payload: c.payload}, true
+		return reminderState{payload: c.payload, earlier: s.earlier}, true
 	}
 }
 
@@ -60,7 +73,7 @@ func (r *reminder) allow(s reminderState) {
 		r.states = append(r.states, s)
 	}
 	if strings.HasPrefix(s.payload, soon) && !s.published {
-		r.allow(reminderState{s.payload, true})
+		r.allow(reminderState{s.payload, true, s.earlier})
 	}
 }
 
@@ -78,7 +91,7 @@ func (r *reminder) abandonCall() {
 
 func (l *reminderLedger) calls(id string, call reminderCall) {
 	if l.reminders[id] == nil {
-		l.reminders[id] = &reminder{states: []reminderState{{}}}
+		l.reminders[id] = &reminder{states: []reminderState{{}}, notified: map[string]string{}}
 	}
 	l.reminders[id].abandonCall()
 	l.reminders[id].call = &call
@@ -104,11 +117,11 @@ func (l *reminderLedger) notifies(id, payload, position string) {
 	switch r := l.reminders[id]; {
 	case r == nil:
 		l.complain("invented: %s %s", id, payload)
-	case r.notified == "":
-		r.notified, r.position = payload, position
+	case r.notified[payload] == "":
+		r.notified[payload] = position
 		l.published++
-	case r.notified != payload || r.position != position:
-		l.complain("%s was published twice: %s at %s, and %s at %s", id, r.notified, r.position, payload, position)
+	case r.notified[payload] != position:
+		l.complain("%s was published twice: %s at %s and at %s", id, payload, r.notified[payload], position)
 	}
 }
 
@@ -118,10 +131,8 @@ func (l *reminderLedger) balance(delayed map[string]string) {
 	defer l.mu.Unlock()
 	for id, r := range l.reminders {
 		r.abandonCall()
-		// If a record is both delayed and published, no state has the joined payloads.
-		found := reminderState{delayed[id] + r.notified, r.notified != ""}
-		if !slices.Contains(r.states, found) {
-			l.complain("%s has the state %v, not one of %v", id, found, r.states)
+		if !slices.ContainsFunc(r.states, func(s reminderState) bool { return s.fits(delayed[id], r.notified) }) {
+			l.complain("%s has %q delayed and %v published, not one of %v", id, delayed[id], r.notified, r.states)
 		}
 	}
 	for id, payload := range delayed {

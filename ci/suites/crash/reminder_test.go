@@ -85,7 +85,7 @@ func (t task) plan(b *event.Broker) error {
 			verb := "send"
 			if cancels {
 				verb = "cancel"
-			} else if record.Replace {
+			} else if record.Latest {
 				verb = "replace"
 			}
 			fmt.Println(t.Name, "calls", record.ID, verb, record.Payload)
@@ -116,7 +116,7 @@ func (t task) drawReminders(n int) (records []event.ProducerRecord) {
 			ID:      fmt.Sprint(t.Key, "/", first+i),
 			Payload: fmt.Sprint(when, "-", n),
 			Delay:   delay,
-			Replace: chance(70),
+			Latest:  chance(70),
 		})
 	}
 	return records
@@ -130,7 +130,7 @@ func changeReminders(b *event.Broker, records []event.ProducerRecord, cancels bo
 		return []bool{cancelled}, err
 	}
 	if len(records) == 1 {
-		o := event.SendOptions{ID: first.ID, Delay: first.Delay, Replace: first.Replace}
+		o := event.SendOptions{ID: first.ID, Delay: first.Delay, Latest: first.Latest}
 		receipt, err := b.SendWithReceipt(context.Background(), topic, first.Payload, o)
 		return []bool{!receipt.Duplicate}, err
 	}

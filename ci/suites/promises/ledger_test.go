@@ -113,10 +113,12 @@ func (l *ledger) find(payload string) *record {
 	return r
 }
 
-func (l *ledger) sent(r *record, replaces bool, receipt event.Receipt) {
+func (l *ledger) sent(r *record, isLatest bool, receipt event.Receipt) {
 	first := l.byID[r.id]
-	if replaces && slices.Contains(l.delayed, first) {
-		l.cancelled(r.id, !receipt.Duplicate)
+	if isLatest {
+		if slices.Contains(l.delayed, first) {
+			l.cancelled(r.id, !receipt.Duplicate)
+		}
 		first = nil
 	}
 	l.check(sentOnce, receipt.Duplicate == (first != nil), "%v got %+v, and its id belongs to %v", r, receipt, first)

@@ -241,14 +241,13 @@ func (r *round) send() {
 			if p.ID != "" && r.oneIn(4) {
 				p.Delay = 24 * time.Hour
 			}
-			p.Replace = p.ID != "" && len(batch) == 1 && !r.oneIn(3)
+			p.Latest = p.ID != "" && len(batch) == 1 && !r.oneIn(3) && !r.mayEnterSoon(p.ID)
 		}
 	}
 	receipts, err := r.sendItems(items)
 	r.logCall("send %s: %v %v", describe(batch, items), receipts, err)
 	isFull := errors.Is(err, broker.ErrFull)
-	hasNotReplaced := items[0].Replace && err == nil && receipts[0].Duplicate
-	if isFull || hasNotReplaced {
+	if isFull {
 		r.observeDelayed() // a delayed record may have just entered its partition
 	}
 	r.sendEnded(batch, hasDelay, isFull)
@@ -260,8 +259,15 @@ func (r *round) send() {
 		batch[i].key = p.Key
 		batch[i].id = p.ID
 		batch[i].available = span{r.callFrom() + p.Delay.Milliseconds(), now() + 1 + p.Delay.Milliseconds()}
-		r.sent(batch[i], p.Replace, receipts[i])
+		r.sent(batch[i], p.Latest, receipts[i])
 	}
+}
+
+// mayEnterSoon reports whether the id has a delayed record that may enter its partition during the next call. The
+// result of a send with Latest would not say whether it has replaced that record.
+func (r *round) mayEnterSoon(id string) bool {
+	old := r.byID[id]
+	return slices.Contains(r.delayed, old) && old.available.from < now()+time.Hour.Milliseconds()
 }
 
 func (r *round) sendItems(items []event.ProducerRecord) ([]event.Receipt, error) {
@@ -269,14 +275,14 @@ func (r *round) sendItems(items []event.ProducerRecord) ([]event.Receipt, error)
 		return r.b.SendManyWithReceipts(r.t.Context(), r.topic, items, event.SendManyOptions{})
 	}
 	p := items[0]
-	o := event.SendOptions{Key: p.Key, Partition: p.Partition, ID: p.ID, Delay: p.Delay, Replace: p.Replace}
+	o := event.SendOptions{Key: p.Key, Partition: p.Partition, ID: p.ID, Delay: p.Delay, Latest: p.Latest}
 	receipt, err := r.b.SendWithReceipt(r.t.Context(), r.topic, p.Payload, o)
 	return []event.Receipt{receipt}, err
 }
 
 func describe(batch []*record, items []event.ProducerRecord) (text string) {
 	for i, p := range items {
-		text += fmt.Sprintf("{%v key=%s id=%s delay=%v replace=%t}", batch[i], p.Key, p.ID, p.Delay, p.Replace)
+		text += fmt.Sprintf("{%v key=%s id=%s delay=%v latest=%t}", batch[i], p.Key, p.ID, p.Delay, p.Latest)
 	}
 	return text
 }

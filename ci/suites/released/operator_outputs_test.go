@@ -19,7 +19,7 @@ func (l outputLister) listOperations() {
 		`send past.db orders {"n":1} {"n":2} {"n":1} --id-field n`,
 		`send past.db orders {"n":3} {"m":4} --id-field n`,
 		"send past.db orders later --id b --delay 1h",
-		"send past.db orders moved --id b --delay 2h --replace",
+		"send past.db orders moved --id b --delay 2h --latest",
 		"send past.db orders later --id c --delay 3h",
 		"send past.db orders later --id d --delay 4h",
 		"cancel past.db orders c unknown",

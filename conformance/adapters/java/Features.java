@@ -56,7 +56,6 @@ final class Features {
             "delay",
             "not_before",
             "id",
-            "replace",
             "latest",
             "batch_options",
             "safe_replay",

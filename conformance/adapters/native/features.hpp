@@ -57,7 +57,6 @@ inline const char *const features[] = {
     "delay",
     "not_before",
     "id",
-    "replace",
     "latest",
     "batch_options",
     "safe_replay",

@@ -53,7 +53,6 @@ FEATURES = (
     "delay",
     "not_before",
     "id",
-    "replace",
     "latest",
     "batch_options",
     "safe_replay",

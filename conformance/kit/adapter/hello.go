@@ -69,7 +69,9 @@ func (h Hello) fault() string {
 	case h.Errors[surface.InvalidArgument] == h.Errors[surface.TimedOut]:
 		return `has one type for two kinds of error`
 	}
-	return strange("system", h.Systems, surface.SystemNames()) + strange("feature", h.Features, surface.Features)
+	// Adapters for version 0.6 name the feature replace, which no case needs any more.
+	features := slices.DeleteFunc(slices.Clone(h.Features), func(name string) bool { return name == "replace" })
+	return strange("system", h.Systems, surface.SystemNames()) + strange("feature", features, surface.Features)
 }
 
 // strange describes a name that the kit does not know. A misspelt name would skip cases.

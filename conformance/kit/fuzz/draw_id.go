@@ -122,7 +122,7 @@ func needsSteadyFind(m model.System, call corpus.Call) bool {
 	return topic != nil && id != "" && topic.NeedsSteadyFind(id)
 }
 
-// addID sometimes gives a record an id, and lets it replace a delayed record or be the latest.
+// addID sometimes gives a record an id, and the option latest.
 func (d drawer) addID(options map[string]any, e *model.Event) {
 	var getsID bool
 	if usesIDs(e) {
@@ -135,11 +135,8 @@ func (d drawer) addID(options map[string]any, e *model.Event) {
 	}
 	options[surface.ID] = pick(d, recordIDs...)
 	if d.oneIn(3) {
-		options[surface.NotBefore], options[surface.Replace] = pick(d, 0, 1, 1, 2, 2, 1000, 1000, future), !d.oneIn(4)
-		if d.oneIn(3) {
-			options[surface.NotBefore] = pick(d, 1, 2, future, future, future+1)
-			options[surface.Latest], options[surface.Replace] = !d.oneIn(8), d.oneIn(4)
-		}
+		options[surface.NotBefore] = pick(d, 0, 1, 1, 2, 2, 1000, 1000, future, future, future+1)
+		options[surface.Latest] = !d.oneIn(4)
 	}
 	if d.oneIn(10) {
 		options[surface.Latest] = true // mostly without a delay

@@ -151,7 +151,7 @@ func possible(system surface.System, op surface.Operation) []string {
 	switch op.Name { // their errors name an option
 	case "send":
 		params = slices.Concat(params[:2], surface.SendOptions.Fields)
-		outcomes = append(outcomes, duplicate, invalid(surface.Replace), invalid(surface.Latest))
+		outcomes = append(outcomes, duplicate, invalid(surface.Latest))
 	case "send_many":
 		params = slices.Concat(params[:2], surface.SendManyOptions.Fields)
 	case "join_with":

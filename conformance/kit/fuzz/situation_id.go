@@ -41,16 +41,16 @@ func idSituationsOf(e *model.Event, call corpus.Call) map[string]bool {
 	replaces := func(record any) bool {
 		options := record.(map[string]any)
 		id, _ := options["id"].(string)
-		return options["replace"] == true && slices.Contains(delayedIDs(topic), id)
+		return options[surface.Latest] == true && slices.Contains(delayedIDs(topic), id)
 	}
 	switch call.Op {
 	case "send":
 		recent, kept := remembered(call.Args[2])
 		if call.Args[2].(map[string]any)[surface.Latest] == true {
-			return map[string]bool{takenOver: recent}
+			return map[string]bool{takenOver: recent, replaced: replaces(call.Args[2])}
 		}
 		return map[string]bool{
-			onlyRecent: recent && !kept, onlyKept: kept && !recent, replaced: replaces(call.Args[2]),
+			onlyRecent: recent && !kept, onlyKept: kept && !recent,
 			onlyRedelivered: !recent && !kept && sendsRedeliveredID(e, call),
 		}
 	case "send_many":

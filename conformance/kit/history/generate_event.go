@@ -268,7 +268,7 @@ func (g *eventGenerator) sendOptions(partition int64) map[string]any {
 	if g.ids && g.chance(70) {
 		options[surface.ID] = g.id()
 		if options[surface.NotBefore] != nil {
-			options[surface.Replace], options[surface.Latest] = g.chance(50), g.chance(25)
+			options[surface.Latest] = g.chance(60)
 		} else if g.draws("forget") && !g.limited { // the model does not know whether a call waits for bytes (EX-52)
 			options[surface.Latest] = g.chance(25)
 		}

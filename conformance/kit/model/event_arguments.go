@@ -29,8 +29,8 @@ type eventCall struct {
 	rules                           MemberRules
 	order                           string
 	id                              string
-	replace, latest                 bool // latest implies replace
-	hasReplaced                     bool // it has cancelled a delayed record, so it is no duplicate
+	latest                          bool
+	hasReplaced                     bool // it has cancelled a delayed record
 	window, afterDue, start         int64
 	retention                       EventRetention
 }

@@ -44,23 +44,14 @@ func validateID(value any, length Range) (string, error) {
 	return id, err
 }
 
-// validateIDOptions checks the options id, replace and latest, after the time at which the record is due (EX-39).
+// validateIDOptions checks the options id and latest (EX-35, EX-52).
 func (e *Event) validateIDOptions(c *eventCall, options map[string]any) (err error) {
 	c.id, err = validateID(cmp.Or[any](options["id"], ""), Range{0, e.Rules.MaxID})
 	c.latest = options["latest"] == true
-	c.replace = options["replace"] == true || c.latest
-	mayReplace := c.id != "" && (c.due != 0 || c.latest)
-	if err == nil && c.replace && !mayReplace {
-		err = &InvalidArgument{c.replaceOption(), "needs an id, and without latest also delay or not_before"}
+	if err == nil && c.latest && c.id == "" {
+		err = &InvalidArgument{"latest", "needs an id"}
 	}
 	return err
-}
-
-func (c eventCall) replaceOption() string {
-	if c.latest {
-		return "latest"
-	}
-	return "replace"
 }
 
 // A keeper is a copy of a published record that keeps its id, unless that is forgotten (EX-36).
@@ -132,7 +123,7 @@ func recentOrKept(topic *EventTopic, id string) (EventReceipt, bool) {
 
 // firstSend returns the result of the first send if the record is a duplicate (EX-35, EX-52).
 func (e *Event) firstSend(topic *EventTopic, record eventCall) (EventReceipt, bool) {
-	if record.id == "" || record.latest || record.hasReplaced {
+	if record.id == "" || record.latest {
 		return EventReceipt{}, false
 	}
 	return e.Rules.Remembers(topic, record.id)
@@ -198,7 +189,7 @@ func (t *EventTopic) delayedByID(id string) (partition, index int, found bool) {
 }
 
 // sendOrReplace performs send or send_many. It first cancels the records that are replaced. If the call then fails,
-// they stay (EX-39, EX-40).
+// they stay (EX-40, EX-52).
 func (e *Event) sendOrReplace(c eventCall) (any, error) {
 	send, records := e.send, []*eventCall{&c}
 	if c.op == "send_many" {
@@ -207,12 +198,12 @@ func (e *Event) sendOrReplace(c eventCall) (any, error) {
 			records = append(records, &c.batch[i])
 		}
 	}
-	if !slices.ContainsFunc(records, func(r *eventCall) bool { return r.replace }) {
+	if !slices.ContainsFunc(records, func(r *eventCall) bool { return r.latest }) {
 		return send(c)
 	}
 	before := e.Topics[c.topic].copy()
 	for _, r := range records {
-		r.hasReplaced = r.replace && e.Topics[c.topic].cancel(r.id)
+		r.hasReplaced = r.latest && e.Topics[c.topic].cancel(r.id)
 	}
 	result, err := send(c)
 	if err != nil {

@@ -19,8 +19,8 @@ func (e *Event) validateRecords(value any) ([]eventCall, error) {
 		if err == nil {
 			err = e.validateSend(&batch[i], record)
 		}
-		if err == nil && batch[i].replace && repeatsID(batch, i) {
-			err = &InvalidArgument{batch[i].replaceOption(), "an earlier record has the same id"}
+		if err == nil && batch[i].latest && repeatsID(batch, i) {
+			err = &InvalidArgument{"latest", "an earlier record has the same id"}
 		}
 		if err != nil {
 			return nil, ofElement(err, "records", fmt.Sprint("record ", i))

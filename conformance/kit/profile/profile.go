@@ -42,7 +42,7 @@ var table = [...]struct {
 	}},
 	Sending: {"sending", "event: send, order by key, delays, ids", []string{
 		"send", surface.SendMany, surface.Order, surface.RestingFronts, surface.Details, surface.Delay, surface.NotBefore,
-		surface.Delayed, surface.EndDelay, surface.ID, surface.Replace, surface.Latest, surface.BatchOptions,
+		surface.Delayed, surface.EndDelay, surface.ID, surface.Latest, surface.BatchOptions,
 		surface.Cancel, surface.CancelKeepingID, surface.SetIDWindow, surface.Forget, surface.RedeliveredIDs,
 		surface.KeyProgress, surface.SendDefaults,
 	}},

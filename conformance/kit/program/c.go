@@ -188,18 +188,15 @@ func cSend(p *page, c call) string {
 	}
 	frame = fmt.Sprintf("number(%s), text(%s), ", partition, payload) + frame + words(options["id"], surface.String) +
 		words(options["delay"], surface.Time) + words(options["not_before"], surface.Time) +
-		words(cReplace(options), surface.Int64)
+		words(cLatest(options), surface.Int64)
 	return fmt.Sprintf("(begin_frame(), %sreceived(eb_event_send_record(broker, %s, input, input_len, %s, &receipt)))",
 		frame, topic, timeout)
 }
 
-// cReplace returns the word replace of a record's frame.
-func cReplace(options map[string]any) any {
-	switch {
-	case options[surface.Latest] == true:
+// cLatest returns the word latest of a record's frame.
+func cLatest(options map[string]any) any {
+	if options[surface.Latest] == true {
 		return "EB_EVENT_LATEST"
-	case options[surface.Replace] == true:
-		return 1
 	}
 	return 0
 }

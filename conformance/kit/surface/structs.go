@@ -43,12 +43,12 @@ var (
 	// SendOptions without a time need [SendDefaults].
 	SendOptions = &Options{"send options", []Param{
 		{"time", Time}, {"key", Text}, {"headers", List{Header}}, {"partition", Int32}, {"timeout", Time}, {Delay, Time}, {NotBefore, Time},
-		{ID, String}, {Replace, Bool}, {Latest, Bool},
+		{ID, String}, {Latest, Bool},
 	}}
 	// ProducerRecord is a record of send_many. It always has a payload. Without a time, it needs [SendDefaults].
 	ProducerRecord = &Options{"producer record", []Param{
 		payload, {"time", Time}, {"key", Text}, {"headers", List{Header}}, {"partition", Int32},
-		{ID, String}, {Delay, Time}, {NotBefore, Time}, {Replace, Bool}, {Latest, Bool},
+		{ID, String}, {Delay, Time}, {NotBefore, Time}, {Latest, Bool},
 	}}
 	SendManyOptions = &Options{"send many options", []Param{{"timeout", Time}}}
 	// Sent is the result of send. Only a duplicate has the field duplicate.

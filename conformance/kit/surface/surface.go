@@ -151,7 +151,6 @@ const (
 	NotBefore    = "not_before"    // the option not_before exists
 	Details      = "details"       // the operation details exists
 	ID           = "id"            // the option id exists
-	Replace      = "replace"       // the option replace exists
 	Latest       = "latest"        // the option latest exists
 	BatchOptions = "batch_options" // a record of send_many has send's options for ids and delays
 	SendDefaults = "send_defaults" // a record may lack its time, and send and send_many may have no option
@@ -231,7 +230,7 @@ var OperationFeatures = slices.Concat(
 
 // optionFeatures lists the options that need the feature of the same name. A new option must be
 // in this list, because released adapters do not know it.
-var optionFeatures = []string{Binary, KafkaLimits, MaxBytes, BlockTimeout, Order, Delay, NotBefore, ID, Replace, Latest}
+var optionFeatures = []string{Binary, KafkaLimits, MaxBytes, BlockTimeout, Order, Delay, NotBefore, ID, Latest}
 
 // IsFeature reports whether a surface needs the feature of the same name for this option or [Extra] argument.
 func (p Param) IsFeature() bool {

@@ -48,7 +48,7 @@ func withAndWithout(what string, has func(Call) bool, names ...string) []way {
 
 // kindsOfRecord returns the ways that eb_event_send, eb_event_send_later and eb_event_send_record stand for.
 func kindsOfRecord() []way {
-	ofID := []string{surface.ID, surface.Replace, surface.Latest, "duplicate"}
+	ofID := []string{surface.ID, surface.Latest, "duplicate"}
 	ofDelay := []string{surface.Delay, surface.NotBefore}
 	return []way{
 		{" at once", func(c Call) bool { return !sends(c, ofID...) && !sends(c, ofDelay...) }, slices.Concat(ofID, ofDelay)},

@@ -7,7 +7,10 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 )
 
-// SendOptions has the fields of event.SendOptions, where they are explained. The two types convert to each other.
+// SendOptions has the layout of event.SendOptions, where the fields are explained.
+//
+// Only stored calls and clients before version 0.7 set Replace. It is Latest, but needs a delay, and the record is a
+// duplicate if the earlier record with its id is published already.
 type SendOptions struct {
 	Key       string
 	Headers   []Header

@@ -41,7 +41,7 @@ async def make(broker: EventBroker, topic: Topic, call: dict[str, Any]) -> dict[
         sent, *_ = await broker.asend_many(topic.name, batch, timeout=LONG_TIMEOUT)
     elif call["ID"]:
         sent = await broker.asend(
-            topic.name, payloads[0], key=key, id=call["ID"], delay=86400, replace=call["Replaces"]
+            topic.name, payloads[0], key=key, id=call["ID"], delay=86400, latest=call["Replaces"]
         )
     elif call["UsesHandle"]:
         sent = await topic.asend(payloads[0], key=key, timeout=LONG_TIMEOUT)

@@ -80,16 +80,6 @@ var freedIDs = []fault{
 			}
 		}, "send"),
 	}, {
-		What: "A replace is a duplicate of a dead letter that is offered again, although it has cancelled a record.",
-		Around: faults.Before(func(e *model.Event, c call) {
-			options, _ := c.Args["options"].(map[string]any)
-			if id, _ := options["id"].(string); options["replace"] == true && placeOf(e, c).topic != nil {
-				if _, found := placeOf(e, c).topic.Redelivered(id); found {
-					_, _ = e.Call("cancel", []any{c.Args["topic"], id})
-				}
-			}
-		}, "send"),
-	}, {
 		What: "cancel_keeping_id keeps the id in a topic without an id window.",
 		Around: afterInTopic(func(t *topic, c call) {
 			if t.IDWindow == 0 {

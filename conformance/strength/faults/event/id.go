@@ -51,9 +51,9 @@ var ids = []fault{
 			return sent
 		}, "send"),
 	}, {
-		What: "A replace that fails has cancelled the old record.",
+		What: "A send with latest that fails has cancelled the old record.",
 		Around: faults.AfterError(func(e *model.Event, c call) {
-			if options, _ := c.Args["options"].(map[string]any); options["replace"] == true {
+			if options, _ := c.Args["options"].(map[string]any); options["latest"] == true {
 				_, _ = e.Call("cancel", []any{c.Args["topic"], options["id"]})
 			}
 		}, "send"),
@@ -83,13 +83,13 @@ var ids = []fault{
 		What:  "delayed cuts after_sequence to 32 bits.",
 		Hears: func(c *call) { *c = c.With("after_sequence", cut32(c.Args["after_sequence"])) },
 	}, {
-		What: "A batch ignores replace in all records but the first.",
+		What: "A batch ignores latest in all records but the first.",
 		Hears: func(c *call) {
 			records, _ := c.Args["records"].([]any)
 			records = slices.Clone(records)
 			for i := 1; i < len(records); i++ {
 				record := maps.Clone(records[i].(map[string]any))
-				delete(record, "replace")
+				delete(record, "latest")
 				records[i] = record
 			}
 			*c = c.With("records", records)
