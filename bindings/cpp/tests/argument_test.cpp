@@ -1,4 +1,4 @@
-// Methods accept all types of strings and integers, and no other types.
+// Methods accept all types of strings, integers and durations, and no other types.
 #include "throws.hpp"
 
 #include <eventbroker/event.hpp>
@@ -44,10 +44,10 @@ template <typename Groups, typename = void>
 constexpr bool can_be_groups = false;
 template <typename Groups>
 constexpr bool
-    can_be_groups<Groups, std::void_t<decltype(std::declval<EventBroker>().create_with("t", std::declval<Groups>()))>> =
+    can_be_groups<Groups, std::void_t<decltype(std::declval<EventBroker>().create("t", std::declval<Groups>()))>> =
         true;
 
-static_assert(can_be_groups<std::vector<std::string>> && !can_be_groups<std::string> && !can_be_groups<int>);
+static_assert(can_be_groups<std::vector<std::string>> && !can_be_groups<std::string> && !can_be_groups<double>);
 static_assert(!can_be_groups<std::vector<Text>> && !can_be_groups<std::vector<std::string_view>> &&
                   !can_be_groups<std::vector<const char *>>,
               "views could dangle");
@@ -55,15 +55,15 @@ static_assert(!can_be_groups<std::vector<Text>> && !can_be_groups<std::vector<st
 TEST(Argument, Groups) {
     using Strings = std::vector<std::string>;
     EventBroker broker(10);
-    EXPECT_TRUE(broker.create_with("t", {}));
-    broker.create_with("t", {"a"});
-    broker.create_with("t", {"b", "c"}); // not a range of characters
-    broker.create_with("t", {"d"s, "e"sv, "f"});
-    broker.create_with("t", Strings{"g", "h"});
-    broker.create_with("t", std::set{"i"s});
-    broker.create_with("t", std::forward_list{"j"s});
+    EXPECT_TRUE(broker.create("t", {}));
+    broker.create("t", {"a"});
+    broker.create("t", {"b", "c"}); // not a range of characters
+    broker.create("t", {"d"s, "e"sv, "f"});
+    broker.create("t", Strings{"g", "h"});
+    broker.create("t", std::set{"i"s});
+    broker.create("t", std::forward_list{"j"s});
     EXPECT_EQ(broker.groups("t"), (Strings{"a", "b", "c", "d", "e", "f", "g", "h", "i", "j"}));
-    EXPECT_TRUE(refuses("groups", [&] { broker.create_with("t", {"a", nullptr}); }));
+    EXPECT_TRUE(refuses("groups", [&] { broker.create("t", {"a", nullptr}); }));
 }
 
 TEST(Argument, RangeOfRetryFor) {
@@ -80,6 +80,39 @@ TEST(Argument, RangeOfRetryFor) {
               "invalid argument: retry_for: -1 ms is outside 1 ms through 3,650 days");
     EXPECT_EQ(thrown<std::invalid_argument>([&] { consume(315'360'000'001); }),
               "invalid argument: retry_for: 315360000001 ms is outside 1 ms through 3,650 days");
+}
+
+static_assert(!std::is_convertible_v<std::chrono::microseconds, eventbroker::Duration> &&
+              !std::is_convertible_v<std::chrono::duration<double>, eventbroker::Duration> &&
+              !std::is_convertible_v<int, eventbroker::Duration>);
+static_assert(!std::is_convertible_v<std::chrono::steady_clock::time_point, eventbroker::Time>);
+static_assert(!std::is_assignable_v<decltype(eventbroker::AtOptions::max_bytes) &, double>);
+
+TEST(Argument, DurationsDoNotOverflow) {
+    EventBroker broker(10);
+    broker.create("t", {"g"});
+    const std::chrono::seconds wraps_to_zero(std::int64_t{1} << 61);
+    for (const auto time : {wraps_to_zero, std::chrono::seconds::min(), std::chrono::seconds::max()}) {
+        eventbroker::SendOptions later;
+        later.delay = time;
+        EXPECT_TRUE(refuses("delay", [&] { broker.send("t", "x", later); }));
+        eventbroker::ConsumeOptions limited;
+        limited.handler_timeout = time;
+        EXPECT_TRUE(refuses("handler_timeout", [&] { (void)broker.consume("t", "g", limited); }));
+        EXPECT_TRUE(refuses("duration", [&] { broker.retain("t", time, 0); }));
+        EXPECT_TRUE(refuses("window", [&] { broker.set_id_window("t", time); }));
+        EXPECT_TRUE(refuses("timeout", [&] { broker.wait_idle("t", "g", time); }));
+    }
+    broker.set_id_window("t", std::chrono::duration<unsigned, std::ratio<86400>>(3650));
+    EXPECT_EQ(broker.set_id_window("t", {}).count(), 315'360'000'000);
+}
+
+TEST(Argument, NullIsNoString) {
+    const char *null = nullptr;
+    EXPECT_TRUE(refuses("string", [&] { return eventbroker::Header("name", null); }));
+    EXPECT_TRUE(refuses("string", [&] { eventbroker::AtOptions().credentials = null; }));
+    EXPECT_TRUE(refuses("string", [&] { eventbroker::ServeOptions().member = null; }));
+    EXPECT_TRUE(refuses("name", [&] { return eventbroker::Attributes().header(null); }));
 }
 
 TEST(Argument, Integers) {

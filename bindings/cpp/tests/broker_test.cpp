@@ -1,4 +1,4 @@
-// Broker and Logger: what no case can show. The corpus runs on Broker.
+// Broker and Logger: what no case can show.
 #include "seen.hpp"
 #include "throws.hpp"
 
@@ -18,19 +18,7 @@ using eventbroker::HeldRecord;
 using eventbroker::Logger;
 using Level = Logger::Level;
 
-// Reports whether the expression compiles with a Broker b.
-#define COMPILES(...) compiles([](auto &b) -> decltype(void(__VA_ARGS__)) {})
-template <typename Call>
-constexpr bool compiles(Call) {
-    return std::is_invocable_v<Call, Broker &>;
-}
-
-TEST(Broker, RefusesTooManyBracesAroundARecord) {
-    EXPECT_TRUE(COMPILES(b.send_many("t", {{"a book", "ann", {{"trace", "abc"}}}})));
-    EXPECT_FALSE(COMPILES(b.send_many("t", {{{"a book", "ann"}}})));
-}
-
-static_assert(std::is_same_v<decltype(Broker::SendOptions::headers), std::vector<eventbroker::Header>>);
+static_assert(std::is_same_v<Broker, eventbroker::EventBroker>);
 
 constexpr auto consumes = [](auto &&b) -> decltype(void(std::forward<decltype(b)>(b).consume("t", "g"))) {};
 static_assert(std::is_invocable_v<decltype(consumes), Broker &> && !std::is_invocable_v<decltype(consumes), Broker>);
@@ -50,6 +38,11 @@ TEST(Broker, TakesAPath) {
     EXPECT_EQ(Broker::at(folder / "backup").groups("t"), std::vector<std::string>{"g"});
     EXPECT_TRUE(refuses("payload", [&] { Broker::at(file).send("t", "xy"); }));
     EXPECT_TRUE(refuses("address", [] { return Broker::at(fs::path("memory:")); }));
+    const std::string with_nul = (folder / "cut").string() + '\0' + "off";
+    EXPECT_THROW((void)Broker::at(with_nul), std::invalid_argument);
+    EXPECT_THROW((void)Broker::at(fs::path(with_nul)), std::invalid_argument);
+    EXPECT_THROW(Broker::at(file).backup(with_nul), std::invalid_argument);
+    EXPECT_FALSE(fs::exists(folder / "cut"));
     fs::remove_all(folder);
 }
 

@@ -1,5 +1,6 @@
 // Members join, handle some records, fail in every possible way and leave, all the time. EVENTBROKER_ROUNDS sets how
 // many records each partition gets, in thousands.
+#include "options.hpp"
 #include "seen.hpp"
 #include "system.hpp"
 
@@ -70,7 +71,7 @@ class Churn : public testing::Test {
 
     void loop(std::minstd_rand &random) {
         try {
-            for (const HeldRecord &record : broker_.consume("t", "g", {0, 0ms, 1ms})) {
+            for (const HeldRecord &record : broker_.consume("t", "g", until_idle(0, 1ms))) {
                 handle(record);
                 const auto end = random() % 100;
                 if (end == 0) {
@@ -87,7 +88,7 @@ class Churn : public testing::Test {
     /// Stops the service after count records.
     void serve(int count) {
         std::atomic<int> left{count};
-        eventbroker::ServeOptions options{2, 0, 0ms};
+        eventbroker::ServeOptions options = without_backoff(2, 0);
         options.on_error = [](const HeldRecord &, const std::exception_ptr &) {};
         const auto handler = [&](const HeldRecord &record) {
             handle(record);

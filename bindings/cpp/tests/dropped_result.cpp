@@ -1,9 +1,12 @@
 // Must not compile, because the handlers have results.
-#include <eventbroker/broker.hpp>
+#include <eventbroker/event.hpp>
 
+#include <functional>
 #include <future>
 
-void serve(eventbroker::Broker &broker) {
+void serve(eventbroker::EventBroker &broker) {
     const auto with_bool = broker.serve("t", "g", [](const auto &) { return false; });
     const auto with_future = broker.serve("t", "g", [](const auto &) { return std::future<void>(); });
+    const auto wrapped = broker.serve("t", "g", std::function<bool(const eventbroker::HeldRecord &)>());
+    const eventbroker::RecordHandler kept = [](const auto &) { return -1; };
 }

@@ -1,4 +1,5 @@
 // The history and its starts: their spelling in C++. The cases test the rules.
+#include "options.hpp"
 #include "throws.hpp"
 
 #include <eventbroker/event.hpp>
@@ -26,7 +27,7 @@ class Histories : public testing::Test {
         broker.create("t", 1);
         broker.retain("t", 24h, 10'000);
         for (const auto time : {1h, 2h}) {
-            broker.send("t", "x", {"", {}, 0, Hour(time)});
+            broker.send("t", "x", to_partition(0, "", {}, Hour(time)));
         }
         broker.create_group_at("t", "g", Start::end());
     }
@@ -44,6 +45,8 @@ TEST_F(Histories, RefusesWhatOnlyCppCanPass) {
     EXPECT_TRUE(refuses("start", [&] { broker.seek_to("t", "g", Hour::max()); }));
     EXPECT_TRUE(refuses("start", [&] { broker.seek_to("t", "g", Clock::time_point(-1us)); }));
     EXPECT_TRUE(refuses("start", [&] { broker.create_group_at("t", "new", Hour::min()); }));
+    const Hour year_10000(std::chrono::hours(EB_EVENT_START_END / 3'600'000));
+    EXPECT_TRUE(refuses("start", [&] { broker.seek_to("t", "g", year_10000); }));
     EXPECT_TRUE(refuses("duration", [&] { broker.retain("t", std::chrono::milliseconds::max(), 1); }));
     EXPECT_TRUE(refuses("max_bytes", [&] { broker.retain("t", 0s, UINT64_MAX); }));
     EXPECT_TRUE(refuses("offset", [&] { broker.retry_record_now("t", "g", 0, UINT64_MAX); }));

@@ -1,4 +1,5 @@
 // Without memory, calls throw std::bad_alloc and have no effect. This program replaces operator new.
+#include "options.hpp"
 #include "seen.hpp"
 #include "system.hpp"
 #include "throws.hpp"
@@ -116,7 +117,7 @@ TEST(Memory, FailedSendHasNoEffect) {
     eventbroker::Consumer consumer = broker.topic("t").join("g", "m");
     eventbroker::Taken taken;
     EXPECT_EQ(failures_until_success([&] { taken = consumer.next({}, 1); }), 2);
-    EXPECT_EQ(taken.records.at(0).attributes.key(), options.key.text());
+    EXPECT_EQ(taken.records.at(0).attributes.key(), options.key->text());
 }
 
 TEST(Memory, FailedCallsHideNoReceipt) {
@@ -124,9 +125,9 @@ TEST(Memory, FailedCallsHideNoReceipt) {
     broker.create("t", 1);
     std::vector<eventbroker::ProducerRecord> records(20, "x");
     records[0].set_id("first");
-    EXPECT_GE(failures_until_success([&] { broker.send_many_with_receipts("t", records); }), 3);
+    EXPECT_GE(failures_until_success([&] { broker.send_many("t", records); }), 3);
     records[0].set_id("second");
-    EXPECT_GE(failures_until_success([&] { broker.send_many("t", records); }), 4);
+    EXPECT_GE(failures_until_success([&] { broker.send_many("t", records); }), 3);
     eventbroker::Sender sender = broker.start_send_many("t", records);
     std::vector<eventbroker::Receipt> receipts;
     EXPECT_EQ(failures_until_success([&] { receipts = sender.stop_with_receipts(); }), 2);
@@ -196,7 +197,7 @@ TEST(Memory, OverdueWorkersAreFreedWhileTheServiceRuns) {
     constexpr int records = 60;
     EventBroker broker(records); // also the room for dead letters
     broker.create("t", 1);
-    eventbroker::ServeOptions options{1, 1, 0ms};
+    eventbroker::ServeOptions options = without_backoff(1, 1);
     options.handler_timeout = 1ms;
     const auto handler = [](const auto &record) { eventually([&] { return record.revoked(); }); };
     const eventbroker::Service service = broker.serve("t", "g", handler, options);
@@ -227,8 +228,7 @@ TEST(Memory, FailedBatchHasNoEffect) {
 TEST(Memory, TooLargeArgumentsAreRefusedWithoutACopy) {
     EventBroker broker(1);
     broker.create("t", 1);
-    eventbroker::Topic topic = broker.topic("t");
-    eventbroker::Consumer consumer = topic.join("g", "m");
+    eventbroker::Consumer consumer = broker.topic("t").join("g", "m");
     const std::string fits(1024, 'x');
     const std::string too_long(1 << 20, 'x');
     const std::vector<eventbroker::BrokerMessage> long_payloads(1024, {0, too_long});
@@ -238,7 +238,6 @@ TEST(Memory, TooLargeArgumentsAreRefusedWithoutACopy) {
     const eventbroker::SendOptions long_key{std::string(5 << 20, 'k')}, many_headers{"", {5000, {"n", fits}}};
     largest = 4 << 20;
     EXPECT_TRUE(refuses("messages", [&] { (void)broker.publish_many("t", long_payloads); }));
-    EXPECT_TRUE(refuses("messages", [&] { (void)topic.publish_many(long_payloads); }));
     EXPECT_TRUE(refuses("messages", [&] { (void)broker.publish_many("t", many); }));
     EXPECT_TRUE(refuses("positions", [&] { broker.ack_many("t", "g", "m", positions); }));
     EXPECT_TRUE(refuses("settlements", [&] { consumer.next(settlements, 0); }));
@@ -254,7 +253,6 @@ TEST(Memory, BatchesAreWholeIfThePayloadsFit) {
         const std::string fits(max_payload == 0 ? 1024 : 2000, 'x');
         const std::vector<eventbroker::BrokerMessage> messages(2, {0, fits});
         EXPECT_EQ(broker.publish_many("t", messages).size(), 2U);
-        EXPECT_EQ(broker.topic("t").publish_many(messages).size(), 2U);
         EXPECT_EQ(EventBroker::from_handle(broker.handle()).publish_many("t", messages).size(), 2U);
     }
 }

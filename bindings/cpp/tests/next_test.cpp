@@ -20,7 +20,7 @@ using eventbroker::Taken;
 
 /// A broker whose member has the only record of a topic.
 struct Worker {
-    explicit Worker(EventBroker::Options options = {}) : broker(1, options) {
+    explicit Worker(eventbroker::BrokerOptions options = {}) : broker(1, options) {
         broker.create("t", 1);
         EXPECT_EQ(broker.publish("t", 0, "first"), 0);
         consumer = std::make_unique<Consumer>(broker.topic("t").join("g", "m"));
@@ -114,7 +114,7 @@ TEST(Next, ThreadsShareAMember) {
 
 TEST(Next, ReturnsLongPayloads) {
     const std::string payload(EB_EVENT_MAX_PAYLOAD, 'x');
-    EventBroker::Options options;
+    eventbroker::BrokerOptions options;
     options.max_payload = EB_EVENT_MAX_PAYLOAD;
     EventBroker broker(2, options);
     broker.create("t", 2);

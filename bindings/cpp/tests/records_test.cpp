@@ -1,4 +1,5 @@
 // Loops over EventBroker::consume: iterators, copies and conventions. The corpus has the rules of all languages.
+#include "options.hpp"
 #include "seen.hpp"
 #include "throws.hpp"
 
@@ -14,6 +15,10 @@ using eventbroker::EventBroker;
 using eventbroker::HeldRecord;
 using eventbroker::Records;
 
+// 0 is no duration, and must not pass as a null reason.
+constexpr auto retries_with_zero = [](auto &record) -> decltype(void(record.retry(0))) {};
+static_assert(!std::is_invocable_v<decltype(retries_with_zero), HeldRecord &>);
+
 /// A broker whose topic has the records "first" and "second" in one partition.
 EventBroker with_two_records() {
     EventBroker broker(10);
@@ -23,11 +28,9 @@ EventBroker with_two_records() {
     return broker;
 }
 
-const ConsumeOptions at_once{3, 0ms, 0ms}; // no back-off; ends if there is no record
-
 TEST(Records, IteratorGivesItsRecordBack) {
     EventBroker broker = with_two_records();
-    Records records = broker.consume("t", "g", at_once);
+    Records records = broker.consume("t", "g", until_idle());
     for (int loop = 0; loop < 2; ++loop) {
         const Records::Iterator record = records.begin();
         EXPECT_EQ(record->payload, "first");
@@ -38,7 +41,7 @@ TEST(Records, IteratorGivesItsRecordBack) {
 TEST(Records, HeldRecordSettlesItself) {
     EventBroker broker = with_two_records();
     std::optional<HeldRecord> kept;
-    for (const HeldRecord &record : broker.consume("t", "g", at_once)) {
+    for (const HeldRecord &record : broker.consume("t", "g", until_idle())) {
         if (record.payload == "second") {
             EXPECT_TRUE(record.reject());
         } else if (record.attempt == 1) {
@@ -61,7 +64,7 @@ TEST(Records, HeldRecordSettlesItself) {
 TEST(Records, GiveReasons) {
     EventBroker broker = with_two_records();
     const auto loop = [&] {
-        for (const HeldRecord &record : broker.consume("t", "g", {1, 0ms, 0ms})) {
+        for (const HeldRecord &record : broker.consume("t", "g", until_idle(1))) {
             if (record.payload == "second") {
                 throw std::runtime_error("unseen");
             }
@@ -88,7 +91,7 @@ TEST(Records, BatchesOutliveTheirRecords) {
     const std::string large(20000, 'x');
     EXPECT_EQ(broker.publish("t", 0, large) + broker.publish("t", 1, "small"), 0);
     std::vector<std::size_t> sizes;
-    for (const eventbroker::Batch &batch : broker.consume("t", "g", at_once).batches(64)) {
+    for (const eventbroker::Batch &batch : broker.consume("t", "g", until_idle()).batches(64)) {
         sizes.push_back(batch.size());
         EXPECT_EQ(batch[0].payload, large);
     }
@@ -113,8 +116,10 @@ TEST(Records, EndIfTheBrokerIsClosed) {
 
 TEST(Records, RefuseValuesThatHaveAMeaningInC) {
     EventBroker broker = with_two_records();
-    EXPECT_TRUE(refuses("timeout", [&] { (void)broker.consume("t", "g", {3, 0ms, -1ms}); }));
-    EXPECT_TRUE(refuses("member", [&] { (void)broker.consume("t", "g", {3, 0ms, 0ms, ""}); }));
+    EXPECT_TRUE(refuses("timeout", [&] { (void)broker.consume("t", "g", until_idle(3, -1ms)); }));
+    ConsumeOptions nameless;
+    nameless.member = "";
+    EXPECT_TRUE(refuses("member", [&] { (void)broker.consume("t", "g", nameless); }));
     EXPECT_TRUE(broker.groups("t").empty()) << "a member has joined";
 }
 

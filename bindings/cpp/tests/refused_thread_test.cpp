@@ -129,8 +129,10 @@ TEST(RefusedThread, ServeAndConsumeFailWithoutAThread) {
         EXPECT_THROW((void)broker.serve("t", "g", handler, {3}), std::system_error) << threads;
         allowance = -1;
     }
+    eventbroker::ConsumeOptions supervised;
+    supervised.handler_timeout = 1s;
     allowance = 0;
-    EXPECT_THROW((void)broker.consume("t", "g", {3, 0ms, 0ms, "m", 1s}), std::system_error);
+    EXPECT_THROW((void)broker.consume("t", "g", supervised), std::system_error);
     allowance = -1;
     EXPECT_TRUE(broker.groups("t").empty()) << "a member has joined";
 }

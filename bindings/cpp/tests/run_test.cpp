@@ -21,7 +21,7 @@ using eventbroker::Service;
 
 class Run : public testing::Test {
   protected:
-    Run() { broker.create_with("t", {"a", "b"}); }
+    Run() { broker.create("t", {"a", "b"}); }
 
     Service serve(const char *group) {
         return broker.serve("t", group, [](const HeldRecord &) {});
@@ -128,5 +128,13 @@ TEST_F(Run, ASignalHandlerStopsAServiceThatIsAwaited) {
     EXPECT_FALSE(service.running());
 }
 #endif
+
+// A program's own function run is preferred to ours.
+namespace own {
+[[maybe_unused]] int run(const Service &) { return 0; }
+[[maybe_unused]] int run(const std::vector<Service> &) { return 0; }
+static_assert(std::is_same_v<decltype(run(std::declval<Service &>())), int>);
+static_assert(std::is_same_v<decltype(run(std::declval<std::vector<Service> &>())), int>);
+} // namespace own
 
 } // namespace

@@ -11,6 +11,7 @@ using namespace std::chrono_literals;
 using eventbroker::EventBroker;
 using eventbroker::ProducerRecord;
 using Positions = std::vector<eventbroker::BrokerPosition>;
+using Receipts = std::vector<eventbroker::Receipt>;
 
 /// Returns a broker whose topic has room for one more record, until make_room.
 EventBroker almost_full() {
@@ -28,9 +29,9 @@ TEST(SendMany, TakesPayloadsAndRecordsWithKeys) {
     EventBroker broker(20);
     broker.create("t", 1);
     broker.create_group("t", "g");
-    EXPECT_EQ(broker.send_many("t", {}), Positions());
-    EXPECT_EQ(broker.send_many("t", {"a", "b"}), (Positions{{0, 0}, {0, 1}}));
-    EXPECT_EQ(broker.send_many("t", {{"c", "k"}}), (Positions{{0, 2}}));
+    EXPECT_EQ(broker.send_many("t", {}), Receipts());
+    EXPECT_EQ(broker.send_many("t", {"a", "b"}), (Receipts{{0, 0, false}, {0, 1, false}}));
+    EXPECT_EQ(broker.send_many("t", {{"c", "k"}}), (Receipts{{0, 2, false}}));
     broker.topic("t").send_many({std::string_view("d"), {std::string("e"), "k", {{"n", "v"}}}});
     const std::vector<std::string> payloads{"f"};
     std::vector<ProducerRecord> records(payloads.begin(), payloads.end());
@@ -62,7 +63,7 @@ TEST(SendMany, WaitsForRoomForAllRecords) {
     EXPECT_NE(thrown<eventbroker::full_error>([&] { broker.send_many("t", {"a", "b"}); }), "");
     auto sent = std::async(std::launch::async, [&] { return broker.send_many("t", {"a", "b"}, std::nullopt); });
     make_room(broker);
-    EXPECT_EQ(sent.get(), (Positions{{0, 1}, {0, 2}}));
+    EXPECT_EQ(sent.get(), (Receipts{{0, 1, false}, {0, 2, false}}));
 }
 
 TEST(SendMany, CancelledSendersPublishNothing) {

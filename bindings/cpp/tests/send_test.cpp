@@ -1,4 +1,5 @@
 // EventBroker::send and Topic::send, and options that lift limits.
+#include "options.hpp"
 #include "seen.hpp"
 #include "throws.hpp"
 
@@ -17,6 +18,7 @@ using eventbroker::EventBroker;
 using eventbroker::full_error;
 using eventbroker::Header;
 using eventbroker::HeldRecord;
+using eventbroker::Receipt;
 using eventbroker::SendOptions;
 using std::chrono::system_clock;
 
@@ -40,7 +42,7 @@ void expect_attributes(const Attributes &attributes) {
 
 TEST(Send, AttributesComeWithTheRecord) {
     EventBroker broker = with_topic(10, 1);
-    EXPECT_EQ(broker.send("t", "x", {"customer-7", headers, 0, y2k}), (BrokerPosition{0, 0}));
+    EXPECT_EQ(broker.send("t", "x", to_partition(0, "customer-7", headers, y2k)), (Receipt{0, 0, false}));
     for (const HeldRecord &record : broker.consume("t", "loop")) {
         expect_attributes(record.attributes);
         break;
@@ -65,7 +67,7 @@ TEST(Send, RecordsOfPublishHaveNoAttributes) {
     EXPECT_EQ(broker.publish("t", 0, "published"), 1);
     broker.topic("t").send("sent");
     std::vector<Attributes> all;
-    for (const HeldRecord &record : broker.consume("t", "g", {3, 0ms, 0ms})) {
+    for (const HeldRecord &record : broker.consume("t", "g", until_idle())) {
         all.push_back(record.attributes);
     }
     ASSERT_EQ(all.size(), 3U);
@@ -85,13 +87,13 @@ TEST(Send, BuffersHaveRoomForTheLongestRecord) {
         EventBroker broker(10, options);
         broker.create("t", 2);
         for (const int partition : {0, 1}) {
-            broker.send("t", "", {std::string(size, 'k'), {}, partition});
-            broker.send("t", std::string(size, 'p'), {"", {}, partition});
+            broker.send("t", "", to_partition(partition, std::string(size, 'k')));
+            broker.send("t", std::string(size, 'p'), to_partition(partition));
         }
         eventbroker::Consumer consumer = broker.topic("t").join("g", "m");
         EXPECT_EQ(consumer.next({}, 64).records.at(1).attributes.key().size(), size);
         std::size_t bytes = 0;
-        for (const HeldRecord &record : broker.consume("t", "loop", {3, 0ms, 0ms})) {
+        for (const HeldRecord &record : broker.consume("t", "loop", until_idle())) {
             bytes += record.payload.size() + record.attributes.key().size();
         }
         EXPECT_EQ(bytes, 4 * size);
@@ -104,7 +106,7 @@ TEST(Send, FullPartitionThrows) {
     const std::string text = thrown<full_error>([&] { broker.send("t", "y"); });
     EXPECT_NE(text.find("no group has joined"), std::string::npos) << text;
     const auto begin = std::chrono::steady_clock::now();
-    EXPECT_NE(thrown<full_error>([&] { broker.topic("t").send("y", {"", {}, 0, {}, 20ms}); }), "");
+    EXPECT_NE(thrown<full_error>([&] { broker.topic("t").send("y", waiting_for(20ms)); }), "");
     EXPECT_GE(std::chrono::steady_clock::now() - begin, 20ms);
     EXPECT_EQ(broker.describe("t").partitions[0].next, 1) << "a failed call has published";
 }
@@ -115,13 +117,12 @@ TEST(Send, WaitsForRoom) {
         EventBroker broker = with_topic(1, 1);
         eventbroker::Consumer consumer = broker.topic("t").join("g", "m");
         broker.send("t", "first");
-        std::future<BrokerPosition> sent = std::async(std::launch::async, [&] {
-            return broker.send("t", "second", {"", {}, std::nullopt, std::nullopt, limit});
-        });
+        std::future<Receipt> sent =
+            std::async(std::launch::async, [&] { return broker.send("t", "second", waiting_for(limit)); });
         EXPECT_EQ(sent.wait_for(10ms), std::future_status::timeout); // so that it usually waits
         const auto first = consumer.next({}, 1).records;
         const auto second = consumer.next({first.at(0)}, 1).records;
-        EXPECT_EQ(sent.get(), (BrokerPosition{0, 1}));
+        EXPECT_EQ(sent.get(), (Receipt{0, 1, false}));
         EXPECT_EQ(second.at(0).payload, "second");
     }
 }
@@ -129,9 +130,8 @@ TEST(Send, WaitsForRoom) {
 TEST(Send, StopsWaitingIfTheBrokerIsClosed) {
     EventBroker broker = with_topic(1, 1);
     broker.send("t", "first");
-    std::future<BrokerPosition> sent = std::async(std::launch::async, [&] {
-        return broker.send("t", "second", {"", {}, std::nullopt, std::nullopt, std::nullopt});
-    });
+    std::future<Receipt> sent =
+        std::async(std::launch::async, [&] { return broker.send("t", "second", waiting_for(std::nullopt)); });
     EXPECT_EQ(sent.wait_for(10ms), std::future_status::timeout); // so that it usually waits
     broker.close();
     EXPECT_NE(thrown<eventbroker::closed_error>([&] { (void)sent.get(); }), "");
@@ -151,6 +151,14 @@ TEST(Send, CancelledSendersPublishNothing) {
     EXPECT_EQ(consumer.next({first.at(0)}, 1).records.at(0).attributes.key(), "k");
     EXPECT_TRUE(second.wait_for(0ms));
     EXPECT_EQ(second.stop(), (BrokerPosition{0, 1}));
+}
+
+TEST(Send, SendersTakeAnId) {
+    EventBroker broker = with_topic(10, 1);
+    SendOptions options = waiting_for(std::nullopt);
+    options.id = "order-17";
+    EXPECT_EQ(broker.start_send("t", "x", options).stop_with_receipts().at(0), (Receipt{0, 0, false}));
+    EXPECT_EQ(broker.start_send("t", "x", options).stop_with_receipts().at(0), (Receipt{0, 0, true}));
 }
 
 TEST(Send, SendersDoNotWaitForTheDelay) {
@@ -174,15 +182,15 @@ TEST(Send, RefusesWrongOptions) {
         {"headers", {"", {{"a", "b"}, {invalid, "b"}}}},
         {"headers", {"", {{"a", invalid}}}},
         {"headers", {"", {{"a", std::string(1024, 'b')}}}},
-        {"partition", {"", {}, -1}},
-        {"partition", {"", {}, 2}},
-        {"partition", {"", {}, std::int64_t{1} << 32}},
-        {"time", {"", {}, {}, system_clock::time_point(-1ms)}},
-        {"time", {"", {}, {}, std::chrono::time_point<system_clock, std::chrono::nanoseconds>(-1ns)}},
-        {"time", {"", {}, {}, std::chrono::time_point<system_clock, std::chrono::milliseconds>::max()}},
-        {"time", {"", {}, {}, std::chrono::time_point<system_clock, std::chrono::seconds>::min()}},
-        {"timeout", {"", {}, {}, {}, -1ms}},
-        {"timeout", {"", {}, {}, {}, 24h + 1ms}},
+        {"partition", to_partition(-1)},
+        {"partition", to_partition(2)},
+        {"partition", to_partition(std::int64_t{1} << 32)},
+        {"time", to_partition(0, "", {}, system_clock::time_point(-1ms))},
+        {"time", to_partition(0, "", {}, std::chrono::time_point<system_clock, std::chrono::nanoseconds>(-1ns))},
+        {"time", to_partition(0, "", {}, std::chrono::time_point<system_clock, std::chrono::milliseconds>::max())},
+        {"time", to_partition(0, "", {}, std::chrono::time_point<system_clock, std::chrono::seconds>::min())},
+        {"timeout", waiting_for(-1ms)},
+        {"timeout", waiting_for(24h + 1ms)},
     };
     eventbroker::Topic topic = broker.topic("t");
     for (const auto &[option, options] : wrong) {
@@ -199,7 +207,7 @@ TEST(Send, RefusesWrongOptions) {
 
 TEST(Send, PrintsAttributes) {
     EventBroker broker = with_topic(10, 1);
-    broker.send("t", "x", {"k", {{"a", "b"}}, 0, y2k});
+    broker.send("t", "x", to_partition(0, "k", {{"a", "b"}}, y2k));
     for (const HeldRecord &record : broker.consume("t", "g")) {
         std::ostringstream out;
         out << record;

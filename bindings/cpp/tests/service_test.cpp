@@ -1,4 +1,5 @@
 // Services of EventBroker::serve: threads, exceptions and destructors. The corpus has the rules of all languages.
+#include "options.hpp"
 #include "seen.hpp"
 #include "system.hpp"
 #include "throws.hpp"
@@ -21,7 +22,7 @@ using eventbroker::Service;
 
 /// Options for handlers that fail on purpose.
 ServeOptions quiet(std::int64_t workers = 1, std::int64_t max_attempts = 3) {
-    ServeOptions options{workers, max_attempts, 0ms};
+    ServeOptions options = without_backoff(workers, max_attempts);
     options.on_error = [](const HeldRecord &, const std::exception_ptr &) {};
     return options;
 }
@@ -45,6 +46,29 @@ TEST(Service, DrainThrowsWhyTheServiceHasFailed) {
     Service service = broker.serve("t", "g", leave, options);
     EXPECT_THROW(service.drain(), std::invalid_argument);
     EXPECT_TRUE(service.stop().empty());
+}
+
+TEST(Service, DrainThrowsIfRecordsAreLeft) {
+    EventBroker broker = with_records(1);
+    Service service = broker.serve("t", "g", [](const HeldRecord &record) { record.retry(1h); });
+    static_assert(std::is_void_v<decltype(service.drain())>);
+    EXPECT_THROW(service.drain(1ms), eventbroker::timed_out_error);
+    EXPECT_FALSE(service.running());
+}
+
+TEST(Service, TakesAnyCallableWithoutAResult) {
+    static std::string seen;
+    seen.clear();
+    const auto handle = [](auto handler) {
+        EventBroker broker = with_records(1);
+        broker.serve("t", "g", std::move(handler)).drain();
+    };
+    handle([](const auto &record) { seen += "generic" + record.payload; });
+    handle(+[](const HeldRecord &) { seen += " pointer"; });
+    handle([text = std::make_unique<std::string>(" moved")](const HeldRecord &) mutable { seen += *text; });
+    handle(std::function<void(const HeldRecord &)>([](const auto &) { seen += " function"; }));
+    handle(eventbroker::RecordHandler([](const auto &) { seen += " kept"; }));
+    EXPECT_EQ(seen, "generic0 pointer moved function kept");
 }
 
 struct BillingError : std::runtime_error, std::nested_exception {
@@ -127,7 +151,10 @@ TEST(Service, CountsAFailureThatCannotBePrinted) {
     EventBroker broker = with_records(1);
     std::streambuf *const original = std::cerr.rdbuf(&broken);
     std::cerr.exceptions(std::ios::badbit);
-    broker.serve("t", "g", [](const HeldRecord &) { throw Nameless(); }, {1, 2, 0ms}).drain();
+    broker
+        .serve(
+            "t", "g", [](const HeldRecord &) { throw Nameless(); }, without_backoff(1, 2))
+        .drain();
     std::cerr.rdbuf(original);
     std::cerr.exceptions(std::ios::goodbit);
     EXPECT_EQ(broker.dead_letters("t", "g").at(0).attempt, 2);
@@ -182,8 +209,8 @@ TEST(Service, DrainsInACallback) {
 TEST(Service, LateRecordsOutliveIt) {
     EventBroker broker(1);
     broker.create("t", 2);
-    broker.send("t", "a", {"key", {}, 0});
-    broker.send("t", "bb", {"", {{"name", "value"}}, 1});
+    broker.send("t", "a", to_partition(0, "key"));
+    broker.send("t", "bb", to_partition(1, "", {{"name", "value"}}));
     std::vector<HeldRecord> late;
     {
         Event go_on;
@@ -292,7 +319,8 @@ TEST(Service, EndsIfAHandlerOrACallbackDestroysIt) {
                 destroyed.set();
             }
         };
-        ServeOptions options{2, 1, 0ms, "m"};
+        ServeOptions options = without_backoff(2, 1);
+        options.member = "m";
         options.on_error = [=](const auto &, const auto &) { destroy_in("on_error"); };
         options.on_assigned = [=](const auto &) { destroy_in("on_assigned"); };
         options.on_revoked = [=](const auto &) { destroy_in("on_revoked"); };
@@ -408,7 +436,9 @@ TEST(Service, LeavesALaterMemberOfItsNameAlone) {
         broker.leave("t", "g", "m");
         broker.join("t", "g", "m");
     };
-    EXPECT_TRUE(refuses("member", [&] { broker.serve("t", "g", replace, {1, 3, 0ms, "m"}).wait_idle(hang_limit); }));
+    ServeOptions options;
+    options.member = "m";
+    EXPECT_TRUE(refuses("member", [&] { broker.serve("t", "g", replace, options).wait_idle(hang_limit); }));
     EXPECT_EQ(broker.poll("t", "g", "m", 1).size(), 1U);
 }
 
@@ -417,6 +447,8 @@ TEST(Service, RefusesWrongOptions) {
     EXPECT_TRUE(refuses("workers", [&] { (void)broker.serve("t", "g", ignore, {0}); }));
     EXPECT_TRUE(refuses("group", [&] { (void)broker.serve("t", nullptr, ignore); }));
     EXPECT_TRUE(refuses("handler", [&] { (void)broker.serve("t", "g", nullptr); }));
+    EXPECT_TRUE(refuses("handler", [&] { (void)broker.serve("t", "g", decltype (&ignore)()); }));
+    EXPECT_TRUE(refuses("handler", [&] { (void)broker.serve("t", "g", std::function<void(const HeldRecord &)>()); }));
     EXPECT_TRUE(broker.groups("t").empty()) << "a member has joined";
     EXPECT_TRUE(refuses("timeout", [&] { broker.serve("t", "g", ignore).stop(-1ms); }));
 }

@@ -1,5 +1,6 @@
 // Values that no case of the corpus can see: what reaches the library, and which exception a status becomes. This
 // program replaces some functions of the library with stubs. conformance/strength/planted/cpp.yaml names its tests.
+#include "options.hpp"
 #include "system.hpp"
 #include "throws.hpp"
 
@@ -98,15 +99,6 @@ int64_t eb_event_send_later(uint64_t, const char *, int64_t, int64_t, const char
     return note("send ", timeout);
 }
 
-int64_t eb_event_send_many(uint64_t, const char *, int64_t, const void *, int64_t, int64_t, int64_t timeout,
-                           eb_event_position *) {
-    return note("send_many ", timeout);
-}
-
-int64_t eb_event_topic_send_many(uint64_t, const void *, int64_t, int64_t, int64_t timeout, eb_event_position *) {
-    return note("topic send_many ", timeout);
-}
-
 int64_t eb_event_send_record(uint64_t, const char *, int64_t, const void *record, int64_t, int64_t timeout,
                              eb_event_receipt *) {
     return note("send_record ", timeout, " partition=", *static_cast<const int64_t *>(record));
@@ -118,7 +110,7 @@ int64_t eb_event_topic_send_record(uint64_t, const void *, int64_t, int64_t time
 
 int64_t eb_event_send_records(uint64_t, const char *, int64_t, const void *, int64_t, int64_t count, int64_t timeout,
                               eb_event_receipt *receipts) {
-    std::fill_n(receipts, count, eb_event_receipt{2, 3, 0});
+    std::fill_n(receipts, count, eb_event_receipt{});
     return note("send_records ", timeout);
 }
 
@@ -288,23 +280,17 @@ TEST_F(Stub, NoPrefetchByDefault) {
 std::string omitted() {
     const eb_event_service_options &o = last_service;
     return std::string((o.flags & EB_EVENT_DEFAULT_ATTEMPTS) != 0 ? "max_attempts " : "") +
-           (o.jitter == 0 && (o.flags & EB_EVENT_NO_JITTER) == 0 ? "jitter " : "") +
-           (o.order == 0 ? "order " : "");
+           (o.jitter == 0 && (o.flags & EB_EVENT_NO_JITTER) == 0 ? "jitter " : "") + (o.order == 0 ? "order " : "");
 }
 
-// The adapter sets the flag of each option that a case gives, but programs need no flag for other values.
 TEST_F(Stub, OmittedAndGiven) {
     ConsumeOptions options;
     EXPECT_EQ(((void)broker.consume("t", "g", options), omitted()), "max_attempts jitter order ");
-    options.given = {true, true, true};
+    options.max_attempts = 3;
+    options.jitter = false;
+    options.order = Order::partition;
     EXPECT_EQ(((void)broker.consume("t", "g", options), omitted()), "");
     EXPECT_EQ(last_service.max_attempts, 3);
-
-    options = {4};
-    options.jitter = true;
-    options.order = Order::key;
-    EXPECT_EQ(((void)broker.consume("t", "by-key", options), omitted()), "");
-    EXPECT_EQ(last_service.max_attempts, 4);
 }
 
 TEST_F(Stub, Connect) {
@@ -335,7 +321,7 @@ TEST_F(Stub, ZeroIsNotTheDefault) {
     EXPECT_TRUE(refuses("capacity", [] { (void)EventBroker::at("path", {0}); }));
     EXPECT_TRUE(refuses("timeout", [] { (void)EventBroker::at("path", {{}, {}, {}, {}, false, false, 0s}); }));
     EXPECT_TRUE(refuses("lease", [] { (void)EventBroker::at("path", {{}, {}, {}, {}, false, false, 7s, 0s}); }));
-    EXPECT_TRUE(refuses("partition_count", [&] { broker.create_with("u", {"g"}, 0); }));
+    EXPECT_TRUE(refuses("partition_count", [&] { broker.create("u", {"g"}, 0); }));
     ConsumeOptions no_time;
     no_time.retry_for = 0s;
     EXPECT_TRUE(refuses("retry_for", [&] { (void)broker.consume("t", "g", no_time); }));
@@ -350,7 +336,7 @@ TEST_F(Stub, ZeroIsNotTheDefault) {
 TEST_F(Stub, ZeroMeansNoLimitAndNoBackoff) {
     EXPECT_EQ(broker.publish("t", 0, "a"), 0);
     int attempt = 0;
-    for (const HeldRecord &record : broker.consume("t", "g", {0, 0ms, 0ms})) {
+    for (const HeldRecord &record : broker.consume("t", "g", until_idle(0))) {
         attempt = record.attempt;
         EXPECT_TRUE(attempt < 5 ? record.retry() : record.ack());
     }
@@ -358,7 +344,9 @@ TEST_F(Stub, ZeroMeansNoLimitAndNoBackoff) {
 }
 
 TEST_F(Stub, NullInABatch) {
-    EXPECT_TRUE(refuses("messages", [&] { (void)broker.topic("t").publish_many({{0, "a"}, {0, nullptr}}); }));
+    const auto publish = reinterpret_cast<decltype(&eb_event_publish_many)>(library_function("eb_event_publish_many"));
+    const auto with_library = [&](auto... batch) { return publish(broker.handle(), "t", 1, batch...); };
+    EXPECT_TRUE(refuses("messages", [&] { detail::publish_many({{0, "a"}, {0, nullptr}}, 10, with_library); }));
 }
 
 // The binding ends a batch at the first payload that is too long, so it must know the limit of the broker.
@@ -368,16 +356,6 @@ TEST_F(Stub, PayloadLimit) {
     EXPECT_NOTED(EventBroker::connect("url", "name", 1, {{2000}}).publish_many("t", messages), "count=2");
     EXPECT_NOTED(EventBroker::connect_existing("url", "name").publish_many("t", messages), "count=2");
     EXPECT_NOTED(EventBroker::at("path").publish_many("t", messages), "count=2");
-    EXPECT_EQ(broker.topic("t").publish_many(messages), (std::vector<int64_t>{0, 1}));
-}
-
-TEST_F(Stub, AnEventBrokerOrdersGroupsByPartition) {
-    EventBroker opened(2);
-    opened.create("t", 1);
-    opened.create_group("t", "a");
-    opened.create_group_at("t", "b", Start::end());
-    EXPECT_EQ(opened.details("t").groups.at(0).order, Order::partition);
-    EXPECT_EQ(opened.details("t").groups.at(1).order, Order::partition);
 }
 
 TEST_F(Stub, Timeouts) {
@@ -385,16 +363,14 @@ TEST_F(Stub, Timeouts) {
     patient.timeout = std::nullopt;
     EXPECT_NOTED(broker.send("t", "x"), "send 0");
     EXPECT_NOTED(broker.send("t", "x", patient), "send -1");
-    EXPECT_NOTED(broker.send_many("t", {"x"}), "send_many 0");
-    EXPECT_NOTED(broker.send_many("t", {"x"}, 7s), "send_many 7000");
-    EXPECT_NOTED(broker.send_many("t", {"x"}, std::nullopt), "send_many -1");
-    EXPECT_NOTED(broker.topic("t").send_many({"x"}), "topic send_many 0");
+    EXPECT_NOTED(broker.send_many("t", {"x"}), "send_records 0");
+    EXPECT_NOTED(broker.send_many("t", {"x"}, 7s), "send_records 7000");
+    EXPECT_NOTED(broker.send_many("t", {"x"}, std::nullopt), "send_records -1");
+    EXPECT_NOTED(broker.topic("t").send_many({"x"}), "topic send_records 0");
     EXPECT_NOTED(broker.topic("t").consumer("g", "m").next({}, 1), "next -1");
     EXPECT_NOTED(broker.wait_idle("t", "g"), "wait_idle 10000");
     EXPECT_NOTED(broker.wait_idle("t", "g", 7s), "wait_idle 7000");
     EXPECT_NOTED(broker.serve("t", "g", [](const HeldRecord &) {}).wait_idle(), "service 10000");
-    EXPECT_NOTED(Broker::from_handle(broker.handle()).send("t", "x"), "send 0");
-    EXPECT_NOTED(Broker::from_handle(broker.handle()).send_many("t", {"x"}), "send_records 0");
     EXPECT_NOTED(PubSub().wait_idle(), "pubsub wait_idle 10000");
     EXPECT_NOTED(PubSub().wait_idle(7s), "pubsub wait_idle 7000");
 }
@@ -409,19 +385,10 @@ TEST_F(Stub, TimeoutsWithReceipts) {
     EXPECT_NOTED(broker.send_many_with_receipts("t", {"x"}, 7s), "send_records 7000");
     EXPECT_NOTED(topic.send_many_with_receipts({"x"}), "topic send_records 0");
     EXPECT_NOTED(topic.send_many_with_receipts({"x"}, 7s), "topic send_records 7000");
+    SendOptions with_id = waiting_for(7s);
+    with_id.id = "i";
+    EXPECT_NOTED(topic.send("x", with_id), "topic send_record 7000");
     EXPECT_NOTED(broker.start_send_many("t", {"x"}), "sender_records -1");
-}
-
-// The kit calls send_many_with_receipts for a batch with ids.
-TEST_F(Stub, SendManyKeepsEachOption) {
-    const ProducerRecord records[] = {ProducerRecord("x").set_id("i"), ProducerRecord("x").set_delay(1s),
-                                      ProducerRecord("x").set_not_before(system_clock::now()),
-                                      ProducerRecord("x").set_replace(), ProducerRecord("x").set_latest()};
-    for (const ProducerRecord &record : records) {
-        EXPECT_EQ(broker.send_many("t", {"plain", record}, 7s), (std::vector<BrokerPosition>{{2, 3}, {2, 3}}));
-        EXPECT_EQ(noted, "send_records 7000");
-        EXPECT_NOTED(broker.topic("t").send_many({record}, 7s), "topic send_records 7000");
-    }
 }
 
 TEST_F(Stub, StopWithReceipts) {
@@ -442,11 +409,24 @@ TEST_F(Stub, SenderWaits) {
 // The kit always sets the time of a record; these records have none.
 TEST_F(Stub, StartSend) {
     const auto before = system_clock::now() - 1h;
-    EXPECT_EQ(broker.start_send("t", "a", {"", {}, 2}).stop(), (BrokerPosition{2, 0}));
-    EXPECT_EQ(broker.start_send("t", "b", {"k", {}, 2}).stop(), (BrokerPosition{2, 1}));
-    EXPECT_EQ(broker.start_send("t", "c", {"", {{"n", "v"}}, 2}).stop(), (BrokerPosition{2, 2}));
+    EXPECT_TRUE(refuses("timeout", [&] { return broker.start_send("t", "x", waiting_for(1ms)); }));
+    EXPECT_EQ(broker.start_send("t", "a", to_partition(2)).stop(), (BrokerPosition{2, 0}));
+    EXPECT_EQ(broker.start_send("t", "b", to_partition(2, "k")).stop(), (BrokerPosition{2, 1}));
+    EXPECT_EQ(broker.start_send("t", "c", to_partition(2, "", {{"n", "v"}})).stop(), (BrokerPosition{2, 2}));
     const std::vector<ConsumerRecord> records = records_of(2);
     EXPECT_EQ(records.at(0).payload, "a");
+    EXPECT_EQ(records.at(1).attributes.key(), "k");
+    EXPECT_GT(records.at(1).attributes.time(), before);
+    EXPECT_EQ(records.at(2).attributes.header("n"), "v");
+}
+
+TEST_F(Stub, SendWithoutATime) {
+    const auto before = system_clock::now() - 1h;
+    const auto real = [&](const SendOptions &options) { return broker.topic("t").send("x", options); };
+    EXPECT_EQ(real(to_partition(2)), (Receipt{2, 0, false}));
+    real(to_partition(2, "k"));
+    real(to_partition(2, "", {{"n", "v"}}));
+    const std::vector<ConsumerRecord> records = records_of(2);
     EXPECT_EQ(records.at(1).attributes.key(), "k");
     EXPECT_GT(records.at(1).attributes.time(), before);
     EXPECT_EQ(records.at(2).attributes.header("n"), "v");
@@ -478,16 +458,6 @@ TEST_F(Stub, StartSendMany) {
 TEST_F(Stub, TopicJoins) {
     broker.topic("t").join("g", "m");
     EXPECT_TRUE(broker.leave("t", "g", "m"));
-}
-
-TEST_F(Stub, BatchesByHandle) {
-    Topic topic = broker.topic("t");
-    EXPECT_EQ(topic.publish_many({{2, "a"}, {2, "b"}, {1, "c"}}), (std::vector<int64_t>{0, 1, 0}));
-    EXPECT_TRUE(refuses("messages", [&] { (void)topic.publish_many({{3, "d"}}); }));
-    Consumer consumer = topic.join("g", "m");
-    ASSERT_EQ(consumer.poll(2).size(), 2U);
-    EXPECT_EQ(consumer.ack_many({{2, 0}, {1, 0}, {0, 0}}), (std::vector<bool>{true, true, false}));
-    EXPECT_TRUE(refuses("positions", [&] { consumer.ack_many({{0, -1}}); }));
 }
 
 TEST_F(Stub, NextRebalance) {

@@ -1,4 +1,6 @@
 // Values compare all of their fields and can be printed.
+#include "options.hpp"
+
 #include <eventbroker/assign.hpp>
 #include <eventbroker/event.hpp>
 #include <eventbroker/message.hpp>
@@ -218,7 +220,7 @@ TEST(Value, PrintsOnlyTheBeginningOfLongTexts) {
     EventBroker broker(1, {20000});
     broker.create("t", 1);
     broker.send("t", longer, {longer, {{"n", longer}}});
-    for (const HeldRecord &record : broker.consume("t", "g", {3, 0ms, 0ms})) {
+    for (const HeldRecord &record : broker.consume("t", "g", until_idle())) {
         lines.push_back(printed(record));
     }
     ASSERT_EQ(lines.size(), 7U);

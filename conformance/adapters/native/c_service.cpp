@@ -167,8 +167,27 @@ class CService : public Started {
         }
     }
 
-    json stop(Limit limit) override { return end(EB_EVENT_UNTIL_STOPPED, limit); }
-    json drain(Limit limit) override { return end(EB_EVENT_UNTIL_DRAINED, limit); }
+    /// Returns the late records. Only these need the low-level waiter.
+    json stop(Limit limit) override {
+        if (!limit) {
+            wait_at_once(EB_EVENT_UNTIL_STOPPED, limit);
+            return json::array();
+        }
+        Owned<eb_event_waiter_close> waiter;
+        check(eb_event_service_waiter(member_.handle, 0, EB_EVENT_UNTIL_STOPPED, timeout(limit), caller,
+                                      caller_delivery, &waiter.handle));
+        const std::int64_t result = check(eb_event_waiter_wait(waiter.handle, -1, Logged().entry()));
+        Span span(true);
+        Output output;
+        const std::int64_t count = (result & EB_EVENT_GAVE_UP) == 0
+                                       ? 0
+                                       : invoke(eb_event_waiter_late, waiter.handle, json::array(), 0, output, span);
+        return read_frame<eb_event_consumer_record>(count, output, [&](const eb_event_consumer_record &r) {
+            return read_record_fields(r, output, job_.topic);
+        });
+    }
+
+    void drain(Limit limit) override { wait_at_once(EB_EVENT_UNTIL_DRAINED, limit); }
     void wait_idle(Limit limit) override { wait_at_once(EB_EVENT_UNTIL_IDLE, limit); }
     void wait(Limit limit) override { wait_at_once(EB_EVENT_UNTIL_ENDED, limit); }
     void close() override { wait_at_once(EB_EVENT_UNTIL_STOPPED, std::nullopt); }
@@ -187,26 +206,6 @@ class CService : public Started {
             const std::lock_guard guard(mutex_);
             throw HandlerError(failure_);
         }
-    }
-
-    /// Stops or drains, and returns the late records. Only these need the low-level waiter.
-    json end(std::int64_t until, Limit limit) {
-        if (!limit) {
-            wait_at_once(until, limit);
-            return json::array();
-        }
-        Owned<eb_event_waiter_close> waiter;
-        check(
-            eb_event_service_waiter(member_.handle, 0, until, timeout(limit), caller, caller_delivery, &waiter.handle));
-        const std::int64_t result = check(eb_event_waiter_wait(waiter.handle, -1, Logged().entry()));
-        Span span(true);
-        Output output;
-        const std::int64_t count = (result & EB_EVENT_GAVE_UP) == 0
-                                       ? 0
-                                       : invoke(eb_event_waiter_late, waiter.handle, json::array(), 0, output, span);
-        return read_frame<eb_event_consumer_record>(count, output, [&](const eb_event_consumer_record &r) {
-            return read_record_fields(r, output, job_.topic);
-        });
     }
 
     /// Calls code of the case. Returns the text of its failure, if the library has counted one.

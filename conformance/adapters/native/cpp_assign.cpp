@@ -3,6 +3,8 @@
 
 #include <eventbroker/assign.hpp>
 
+#include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -96,7 +98,10 @@ const Operations<NoBroker> assign_operations = {
     {"encode_subscription", encode<Subscription>},
     {"decode_assignment", decode<Assignment>},
     {"encode_assignment", encode<Assignment>},
-    {"range_assign", [](NoBroker &, const json &call, Span &) -> json { return range_assign(call.at(1), call.at(2)); }},
+    {"range_assign",
+     [](NoBroker &, const json &call, Span &) -> json {
+         return range_assign(call.at(1).get<std::map<std::string, std::int64_t>>(), call.at(2));
+     }},
 };
 
 } // namespace

@@ -3,12 +3,10 @@
 
 #include "values.hpp"
 
-#include <eventbroker/argument.hpp>
-#include <eventbroker/attributes.hpp>
 #include <eventbroker/dead_letter.hpp>
-#include <eventbroker/order.hpp>
-#include <eventbroker/send_options.hpp>
+#include <eventbroker/event.hpp>
 
+#include <chrono>
 #include <cstddef>
 #include <optional>
 #include <tuple>
@@ -65,6 +63,14 @@ inline TextArgument read(const json &value, As<eventbroker::Text>) { return Text
 
 inline eventbroker::Integer read(const json &value, As<eventbroker::Integer>) { return integer(value); }
 
+inline eventbroker::Duration read(const json &value, As<eventbroker::Duration>) {
+    return std::chrono::milliseconds(integer(value));
+}
+
+inline std::optional<eventbroker::Duration> read(const json &value, As<std::optional<eventbroker::Duration>>) {
+    return value.is_null() ? std::nullopt : std::optional(read(value, As<eventbroker::Duration>()));
+}
+
 template <typename Value>
 json write(const Value &value) {
     return value;
@@ -92,6 +98,11 @@ auto method(Result (Owner::*method)(Parameters...)) {
     return adapter::method(method, std::index_sequence_for<Parameters...>());
 }
 
+/// Does the same for the specified overload of EventBroker::create, because no types can be deduced from overloads.
+inline auto method(bool (eventbroker::EventBroker::*create)(eventbroker::Text, eventbroker::Integer)) {
+    return method(create, std::make_index_sequence<2>());
+}
+
 /// Sets an option only if the case gives it.
 template <typename Value>
 void read_option(const json &given, const char *name, std::optional<Value> &option) {
@@ -103,10 +114,12 @@ void read_option(const json &given, const char *name, std::optional<Value> &opti
         option = value.get<bool>();
     } else if constexpr (std::is_same_v<Value, eventbroker::Order>) {
         option = static_cast<Value>(order(value));
-    } else if constexpr (std::is_same_v<Value, std::string>) {
+    } else if constexpr (std::is_same_v<Value, eventbroker::OwnedText>) {
         option = String(value).bytes();
     } else if constexpr (std::is_same_v<Value, eventbroker::Key>) {
         option = TextArgument(value);
+    } else if constexpr (std::is_same_v<Value, eventbroker::Duration>) {
+        option = std::chrono::milliseconds(integer(value));
     } else {
         option.emplace(integer(value));
     }

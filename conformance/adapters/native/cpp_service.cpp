@@ -66,7 +66,7 @@ class CppService : public Started {
     }
 
     json stop(Limit limit) override { return fields(limit ? service_.stop(timeout(limit)) : service_.stop()); }
-    json drain(Limit limit) override { return fields(limit ? service_.drain(timeout(limit)) : service_.drain()); }
+    void drain(Limit limit) override { limit ? service_.drain(timeout(limit)) : service_.drain(); }
     void wait_idle(Limit limit) override { limit ? service_.wait_idle(*timeout(limit)) : service_.wait_idle(); }
     void wait(Limit limit) override { limit ? service_.wait(timeout(limit)) : service_.wait(); }
     void close() override { service_.close(); }

@@ -322,7 +322,7 @@ const std::map<std::string, Services::Operation> Services::operations = {
     {"stop_loop", [](Services &s, const json &call) { return s.find(s.loops_, call)(), json(); }},
     {"stop", [](Services &s, const json &call) { return positions(s.service(call)->stop(limit(call))); }},
     {"late_records", [](Services &s, const json &call) { return s.service(call)->stop(limit(call)); }},
-    {"drain", [](Services &s, const json &call) { return positions(s.service(call)->drain(limit(call))); }},
+    {"drain", [](Services &s, const json &call) { return s.service(call)->drain(limit(call)), json(); }},
     {"service_idle", [](Services &s, const json &call) { return s.service(call)->wait_idle(limit(call)), json(); }},
     {"service_wait", [](Services &s, const json &call) { return s.service(call)->wait(limit(call)), json(); }},
     {"running", [](Services &s, const json &call) { return json(s.service(call)->running()); }},

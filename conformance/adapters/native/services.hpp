@@ -60,7 +60,7 @@ class Started {
     virtual ~Started() = default;
 
     virtual json stop(Limit limit) = 0; ///< returns the late records, each like the step record
-    virtual json drain(Limit limit) = 0;
+    virtual void drain(Limit limit) = 0;
     virtual void wait_idle(Limit limit) = 0;
     virtual void wait(Limit limit) = 0;
     virtual void close() = 0;

@@ -56,7 +56,8 @@ inline std::int64_t outcome(const json &name) {
 
 /// Returns the value of eb_event_order. The empty name means that the order is omitted.
 inline std::int64_t order(const json &name) {
-    return name == "" ? 0 : EB_EVENT_BY_PARTITION + choose(name, {"partition", "key"});
+    static_assert(EB_EVENT_BY_PARTITION == 1 && EB_EVENT_BY_KEY == 2);
+    return choose(name, {"", "partition", "key"});
 }
 
 /// Reports whether the arguments of the event broker's constructor have the option at.
@@ -66,9 +67,7 @@ inline bool has_address(const json &arguments) { return arguments.size() > 1 && 
 inline json address(const json &options) { return options.at("at") == "" ? "memory:" : options["at"]; }
 
 /// Reports whether the options of send, or a record of send_many, have a field that only ids need.
-inline bool uses_ids(const json &fields) {
-    return fields.contains("id") || fields.contains("replace") || fields.contains("latest");
-}
+inline bool uses_ids(const json &fields) { return fields.contains("id") || fields.contains("latest"); }
 
 /// Returns the result of send. Only a duplicate has the field "duplicate".
 inline json sent(std::int64_t partition, std::int64_t offset, bool duplicate = false) {

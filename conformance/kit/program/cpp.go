@@ -28,7 +28,7 @@ var cppTypes = map[any]string{
 	surface.Settlement: "eventbroker::Settlement", surface.Taken: "eventbroker::Taken", surface.ConsumerRecord: "eventbroker::ConsumerRecord",
 	surface.TopicDescription: "eventbroker::TopicDescription", surface.PartitionDescription: "eventbroker::PartitionDescription",
 	surface.GroupDescription: "eventbroker::GroupDescription", surface.GroupPartition: "eventbroker::GroupPartition",
-	position: "eventbroker::BrokerPosition", plainAttributes: "eventbroker::Attributes",
+	position: "eventbroker::Receipt", plainAttributes: "eventbroker::Attributes",
 	surface.Header: "eventbroker::Header",
 	surface.Sent:   "eventbroker::Receipt", surface.Attributes: "eventbroker::Attributes",
 	surface.Letter: "eventbroker::DeadLetter", surface.SubscriptionStatus: "eventbroker::Status",
@@ -64,7 +64,7 @@ func cppNew(c *corpus.Case) string {
 	if c.Options != nil {
 		args = append(args, "options")
 		fmt.Fprintf(&b, "%s options; ", map[string]string{
-			"event": "eventbroker::EventBroker::Options", "message": "eventbroker::MessageBroker::Options", "pubsub": "eventbroker::PubSubOptions"}[c.System])
+			"event": "eventbroker::BrokerOptions", "message": "eventbroker::MessageBroker::Options", "pubsub": "eventbroker::PubSubOptions"}[c.System])
 		for _, p := range system.Options {
 			if v, ok := c.Options[p.Name]; ok {
 				fmt.Fprintf(&b, "options.%s = %s; ", p.Name, cppLiteral(v, p.Type))
@@ -92,8 +92,6 @@ func cppCall(p *page, c call) string {
 		args = append(args, fmt.Sprintf("eventbroker::TopicOptions{%s}", cppLiteral(c.Options["retain"], surface.Int32)))
 	case name == "set_id_window":
 		return fmt.Sprintf("return broker->set_id_window(%s).count();", strings.Join(args, ", "))
-	case name == "send" && p.Receipts():
-		return cppSendWithReceipt(args[0], args[1], c.Args[2].(map[string]any))
 	case name == "send":
 		return fmt.Sprintf("%sreturn broker->send(%s, %s, options);", cppSendOptions(c.Args[2].(map[string]any)), args[0], args[1])
 	case name == "next":
@@ -125,23 +123,6 @@ func cppSendOption(name, value string) string {
 		return "std::chrono::time_point<std::chrono::system_clock, std::chrono::milliseconds>(" + value + ")"
 	}
 	return value
-}
-
-// cppSendWithReceipt returns statements that make a record and send it.
-func cppSendWithReceipt(topic, payload string, options map[string]any) string {
-	timeout := ""
-	list := given(options, surface.SendOptions.Fields, cppLiteral, func(name, value string) string {
-		switch {
-		case name == "timeout":
-			timeout = ", " + value
-			return ""
-		case surface.Param{Name: name}.IsFeature():
-			return "record.set_" + name + "(" + cppSendOption(name, value) + "); "
-		}
-		return "record." + name + " = " + cppSendOption(name, value) + "; "
-	})
-	return fmt.Sprintf("eventbroker::ProducerRecord record{eventbroker::Text(%s)}; ", payload) + strings.Join(list, "") +
-		fmt.Sprintf("return broker->send_with_receipt(%s, record%s);", topic, timeout)
 }
 
 func cppSubscribeOptions(c call, n int) string {

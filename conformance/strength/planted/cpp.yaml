@@ -4,19 +4,18 @@
 
 # Constructors, open and connect.
 bindings/cpp/include/eventbroker/handle.hpp:
-  - {what: open drops capacity_per_partition, at: '«given.capacity_per_partition.value_or(0)»', to: '0', on: cpp-file}
-  - {what: open drops max_payload, at: '«given.max_payload.value_or(0)»', to: '0', on: cpp-file}
+  - {what: open drops capacity_per_partition, at: '«given.capacity_per_partition»', to: 'std::optional<Integer>()', on: cpp-file}
+  - {what: open drops max_payload, at: '«given.max_payload».value_or(0)', to: 'std::optional<Integer>()', on: cpp-file}
   - {what: open drops binary, at: '«to_switch(given.binary)»', to: '0', on: cpp-file}
   - {what: open drops kafka_limits, at: '«to_switch(given.kafka_limits)»', to: '0', on: cpp-file}
   - {what: open takes false for an option that is not set, at: 'EB_ON : «EB_OFF»', to: eb_switch(0), on: cpp-file}
-  - {what: open drops max_bytes, at: '«given.max_bytes.value_or(0)»', to: '0', on: cpp-file}
+  - {what: open drops max_bytes, at: '«given.max_bytes».value_or(0)', to: 'std::optional<Integer>()', on: cpp-file}
   - {what: open drops create, at: '!«given.create»', to: 'true', on: cpp-file}
   - {what: open drops sync, at: '(«given.sync»,', to: 'false', test: Stub.Open}
   - {what: open drops sync_sends, at: '«given.sync_sends»', to: 'true', test: Stub.SyncOff}
   - {what: open timeout is too short, at: 'sync_sends), «timeout»', to: «» / 1000, test: Stub.Open}
   - {what: open drops its log, after: '!given.create', at: '«log.entry()»', to: nullptr, test: Stub.Open}
-  - {what: open takes a timeout of 0 for the default, at: '«timeout == 0» || given', to: 'false', test: Stub.ZeroIsNotTheDefault}
-  - {what: open takes a capacity of 0 for the default, at: '«given.capacity_per_partition == 0»', to: 'false', test: Stub.ZeroIsNotTheDefault}
+  - {what: open takes a timeout of 0 for the default, at: 'if («timeout == 0»)', to: 'false', test: Stub.ZeroIsNotTheDefault}
   - {what: publish_many lacks max_payload of the file, after: eb_event_open(, at: '«adopted.max_payload»', to: '0', on: cpp-file}
   - {what: connect drops max_payload, at: 'sizeof(eb_connect_options), «given.max_payload»', to: '0', test: Stub.Connect}
   - {what: connect drops binary, after: sizeof(eb_connect_options), at: '«given.binary»', to: 'false', test: Stub.Connect}
@@ -34,14 +33,14 @@ bindings/cpp/include/eventbroker/handle.hpp:
   - {what: publish_many lacks max_payload of connect, at: 'Owner(handle, «given»)', to: ConnectOptions(), test: Stub.PayloadLimit}
   - {what: connect_existing demands the default max_payload, at: 'options.max_payload = «0»;', to: options.max_payload, test: Stub.ConnectExisting}
   - {what: publish_many lacks max_payload of connect_existing, after: Options adopted, at: '«adopted.max_payload»', to: '0', test: Stub.PayloadLimit}
-  - {what: at drops capacity, at: '«wanted.capacity»', to: 'std::optional<std::int64_t>()'}
-  - {what: at drops max_payload, at: '«wanted.max_payload.value_or(0)»', to: '0'}
+  - {what: at drops capacity, at: '«wanted.capacity»', to: 'std::optional<Integer>()'}
+  - {what: at drops max_payload, at: '«wanted.max_payload».value_or(0)', to: 'std::optional<Integer>()'}
   - {what: at drops binary, at: '«to_switch(wanted.binary)»', to: '0'}
-  - {what: at drops max_bytes, at: '«wanted.max_bytes.value_or(0)»', to: '0'}
+  - {what: at drops max_bytes, at: '«wanted.max_bytes».value_or(0)', to: 'std::optional<Integer>()'}
   - {what: at drops sync, at: '(«wanted.sync»,', to: 'false', test: Stub.At}
   - {what: at drops sync_sends, at: '«wanted.sync_sends»', to: 'true', test: Stub.SyncOff}
   - {what: at takes timeout for lease, at: '«wanted.lease»', to: wanted.timeout, test: Stub.At}
-  - {what: at takes 0 for the default, at: '«option == Value{}»', to: 'false', test: Stub.ZeroIsNotTheDefault}
+  - {what: at takes 0 for the default, at: '«option && value == 0»', to: 'false', test: Stub.ZeroIsNotTheDefault}
   - {what: publish_many lacks max_payload of at, after: eb_event_at(, at: '«adopted.max_payload»', to: '0', test: Stub.PayloadLimit}
   - {what: from_handle closes the broker of a service, at: 'Owner(handle, «false»)', to: 'true'}
 
@@ -55,7 +54,6 @@ bindings/cpp/include/eventbroker/options.hpp:
   - {what: default timeout of open is too short, after: struct FileOptions, at: 'seconds(«30»)', to: '3', test: Stub.Open}
   - {what: default timeout of connect is too short, after: 'struct ConnectOptions', at: 'seconds(«30»)', to: '3', test: Stub.Connect}
   - {what: default lease is too short, at: 'seconds(«10»)', to: '2', test: Stub.Connect}
-  - {what: join_with limits max_attempts by default, at: 'max_attempts = «0»', to: '3'}
 
 # Kinds of errors.
 bindings/cpp/include/eventbroker/error.hpp:
@@ -74,29 +72,15 @@ bindings/cpp/include/eventbroker/error.hpp:
   - {what: unreachable drops its cause, at: '«eb_last_cause()»', to: '0', test: Stub.UnreachableHasACause}
   - {what: an error drops its message, at: '«size <= 0»', to: 'true', test: Stub.ErrorNamesTheArgument}
 
-# The calls and options of Broker.
-bindings/cpp/include/eventbroker/broker.hpp:
-  - {what: at of Broker drops its options, at: 'at(address, «options»)', to: AtOptions()}
-  - {what: create_group of Broker orders by partition, at: 'group, order.value_or(«default_order»)', to: 'Order::partition'}
-  - {what: create_group_at of Broker orders by partition, at: 'start, order.value_or(«default_order»)', to: 'Order::partition'}
-  - {what: send of Broker with an id drops timeout, at: '«options.timeout»', to: 'std::chrono::milliseconds(0)'}
-  - {what: send of Broker with an id drops partition, at: '«options.partition»', to: 'std::nullopt'}
-  - {what: send of Broker with an id drops headers, at: '«options.headers»', to: 'std::vector<Header>()'}
-  - {what: send of Broker with an id drops not_before, at: '«options.not_before»', to: 'std::nullopt'}
-  - {what: send of Broker without an id drops replace, at: '|| «options.replace»', to: 'false'}
-  - {what: send of Broker without an id drops latest, at: '|| «options.latest»', to: 'false'}
-  - {what: send_many of Broker waits by default, at: 'milliseconds(«0»)', to: '1000', test: Stub.Timeouts}
-
-bindings/cpp/include/eventbroker/named_options.hpp:
-  - {what: send of Broker waits by default, at: 'milliseconds(«0»)', to: '1000', test: Stub.Timeouts}
-
-bindings/cpp/include/eventbroker/plain_options.hpp:
-  - {what: Broker ignores a written order by partition, at: '«options.order.has_value()»', to: 'false'}
-  - {what: Broker ignores a written max_attempts of 3, at: '«options.max_attempts.has_value()»', to: 'false'}
-  - {what: Broker ignores a written jitter of false, at: '«options.jitter.has_value()»', to: 'false'}
-
 # The calls of EventBroker.
 bindings/cpp/include/eventbroker/event.hpp:
+  - {what: at drops its options, at: 'open_address(address, «options»)', to: AtOptions()}
+  - {what: join_with limits max_attempts by default, at: 'max_attempts.value_or(«0»)', to: '3'}
+  - {what: send with options and an id drops timeout, at: 'options), «options.timeout»', to: Duration()}
+  - {what: start_send ignores timeout, at: '«detail::check_timeout(options.timeout) > 0»', to: 'false', test: Stub.StartSend}
+  - {what: start_send drops its options, after: 'Sender start_send(', at: 'record_of(payload, «options»)', to: SendOptions(), test: Stub.StartSend}
+  - {what: a sender of a batch has a timeout, at: 'batch..., «-1», &sender', to: '1000', test: Stub.TimeoutsWithReceipts}
+  - {what: receipts of a batch drop timeout, at: 'send_many(topic, records, «timeout»)', to: Duration(), test: Stub.TimeoutsWithReceipts}
   - {what: connect capacity is off by one, at: 'name, «capacity_per_partition.value("capacity_per_partition")»', to: «» + 1, test: Stub.Connect}
   - {what: connect takes url for name, at: 'eb_event_connect, url, «name»', to: url, test: Stub.Connect}
   - {what: connect_existing drops its options, at: 'existing, url, name, «options»', to: ConnectOptions(), test: Stub.ConnectExisting}
@@ -104,25 +88,16 @@ bindings/cpp/include/eventbroker/event.hpp:
   - {what: close drops its warning, at: 'close_and_print(«broker»,', to: '0'}
   - {what: close drops the error of the file, at: '= «owned_handle()»', to: '0', test: Stub.CloseThrows}
   - {what: a destructor drops the error of the file, at: 'print_error(«error»)', to: 'std::make_exception_ptr(std::bad_alloc())', test: Stub.ADestructorPrintsTheErrorOfClose}
-  - {what: create_with drops partition_count, at: '«count», names.data()', to: '0'}
-  - {what: create_with takes a partition_count of 0 for the default, at: '«count == 0»', to: 'false', test: Stub.ZeroIsNotTheDefault}
-  - {what: create_group orders by key by default, at: 'group, Order order = «Order::partition»', to: 'Order::key', test: Stub.AnEventBrokerOrdersGroupsByPartition}
-  - {what: create_group_at orders by key by default, at: 'start, Order order = «Order::partition»', to: 'Order::key', test: Stub.AnEventBrokerOrdersGroupsByPartition}
+  - {what: create drops partition_count, at: '«count», names.data()', to: '0'}
+  - {what: create takes a partition_count of 0 for the default, at: '«count == 0»', to: 'false', test: Stub.ZeroIsNotTheDefault}
   - {what: join cuts member short, after: eb_event_join(, at: '«member.size()»', to: 'std::min<std::int64_t>(«», 1)'}
   - {what: retain max_bytes is too large, after: eb_event_retain(, at: '«max_bytes.value("max_bytes")»', to: '«» > 0 && «» < 1000000 ? 2 * «» : «»'}
   - {what: publish_many lacks max_payload, at: 'messages, «payload_limit()»', to: EB_EVENT_DEFAULT_PAYLOAD}
-  - {what: start_send drops partition, after: eb_event_sender_later(, at: '«partition»,', to: '-1', test: Stub.StartSend}
-  - {what: start_send drops payload, after: eb_event_sender_later(, at: '«payload.size()»', to: '0', test: Stub.StartSend}
-  - {what: start_send delay is too short, at: '«options.delay.count()»', to: «» / 1000, test: Stub.StartSendDelays}
-  - {what: start_send drops not_before, at: '«detail::not_before_ms(options.not_before)»', to: '0', test: Stub.StartSendDelays}
-  - {what: send_many drops timeout, at: 'send_many( records, «timeout»', to: 'std::chrono::milliseconds(0)', test: Stub.Timeouts}
-  - {what: send_many waits by default, after: 'send_many(Text topic, const std::vector<ProducerRecord> &records, std::optional', at: 'milliseconds(«0»)', to: '1000', test: Stub.Timeouts}
-  - {what: send_many with an id drops timeout, at: 'receipts(topic, records, «timeout»)', to: 'std::chrono::milliseconds(0)', test: Stub.SendManyKeepsEachOption}
+  - {what: send_many drops timeout, at: 'send_many(records, «timeout»', to: Duration(), test: Stub.Timeouts}
+  - {what: send_many waits by default, after: '> send_many(Text topic', at: 'milliseconds(«0»)', to: '1000', test: Stub.Timeouts}
   - {what: send with an id drops timeout, at: 'send_with_receipt(record, «timeout»', to: 'std::chrono::milliseconds(0)', test: Stub.TimeoutsWithReceipts}
   - {what: send with an id waits by default, after: Receipt send_with_receipt(, at: 'milliseconds(«0»)', to: '1000', test: Stub.TimeoutsWithReceipts}
-  - {what: receipts of a batch with an id drop timeout, at: 'with_receipts(records, «timeout»', to: 'std::chrono::milliseconds(0)', test: Stub.TimeoutsWithReceipts}
   - {what: receipts of a batch with an id wait by default, after: send_many_with_receipts(Text, at: 'milliseconds(«0»)', to: '1000', test: Stub.TimeoutsWithReceipts}
-  - {what: a sender with an id has a timeout, at: '«-1», &sender', to: '1000', test: Stub.TimeoutsWithReceipts}
   - {what: cancel shortens the id, at: 'eb_event_cancel, topic, «id»', to: 'id.size() > 1 ? Text(std::string_view(id.data(), id.size() - 1)) : «»'}
   - {what: start_send_many has one position, at: 'sender, «records.size()»', to: '1', test: Stub.StartSendMany}
   - {what: settle_with takes a now of -1 for the current time, at: '? «-2» :', to: '-1'}
@@ -131,7 +106,6 @@ bindings/cpp/include/eventbroker/event.hpp:
   - {what: default timeout of wait_idle is too short, at: 'seconds(«10»)', to: '1', test: Stub.Timeouts}
   - {what: peek drops group, after: eb_event_peek, at: 'topic, «group», partition.value', to: Text("")}
   - {what: backup cuts the path of the file short, at: '«path.size()»', to: «» - 1, on: cpp-file}
-  - {what: Topic lacks max_payload, at: 'std::move(copy), «payload_limit()»', to: EB_EVENT_DEFAULT_PAYLOAD, test: Stub.PayloadLimit}
 
 bindings/cpp/include/eventbroker/argument.hpp:
   - {what: sync_sends of false becomes the default, at: ': «EB_OFF»', to: '0', test: Stub.SyncOff}
@@ -145,13 +119,14 @@ bindings/cpp/include/eventbroker/batch.hpp:
 
 # Sending.
 bindings/cpp/include/eventbroker/send_options.hpp:
-  - {what: send drops partition without attributes, at: 'function(«partition», ""', to: '-1', test: Stub.StartSend}
+  - {what: send without an id drops latest, at: '|| «options.latest»', to: 'false'}
+  - {what: send drops partition without attributes, at: 'function(«partition», ""', to: '-1', test: Stub.SendWithoutATime}
   - {what: send drops a time without key, at: '«!options.time» &&', to: 'true'}
-  - {what: send drops a key without time, at: '«key.size() == 0»', to: 'true', test: Stub.StartSend}
-  - {what: send drops headers without time, at: '«options.headers.empty()»', to: 'true', test: Stub.StartSend}
-  - {what: send takes 1970 for the current time, at: ': «EB_EVENT_NOW»', to: '0', test: Stub.StartSend}
-  - {what: send timeout is too short, at: '«check_time("timeout", *options.timeout).count()»', to: «» / 1000}
-  - {what: no limit for send becomes 0, at: 'timeout).count() : «-1»', to: '0', test: Stub.Timeouts}
+  - {what: send drops a key without time, at: '«key.size() == 0»', to: 'true', test: Stub.SendWithoutATime}
+  - {what: send drops headers without time, at: '«options.headers.empty()»', to: 'true', test: Stub.SendWithoutATime}
+  - {what: send takes 1970 for the current time, at: ': «EB_EVENT_NOW»', to: '0', test: Stub.SendWithoutATime}
+  - {what: send timeout is too short, at: '«check_timeout(options.timeout)»', to: '«» > 0 ? «» / 1000 : «»'}
+  - {what: no limit for send becomes 0, at: '«check_timeout(options.timeout)»', to: 'std::max<std::int64_t>(«», 0)', test: Stub.Timeouts}
   - {what: send waits by default, at: 'timeout = std::chrono::milliseconds(«0»)', to: '1000', test: Stub.Timeouts}
 
 bindings/cpp/include/eventbroker/producer_record.hpp:
@@ -159,18 +134,14 @@ bindings/cpp/include/eventbroker/producer_record.hpp:
   - {what: ProducerRecord drops headers, at: ' headers(«std::move(its_headers)»)', to: 'std::vector<Header>()', test: Stub.StartSendMany}
 
 bindings/cpp/include/eventbroker/send_records.hpp:
-  - {what: send with an id always replaces, at: '«record.replace()» ? EB_EVENT_REPLACE', to: '«» || record.delay().count() > 0'}
-  - {what: send_many drops an id, at: '«!record.id().empty()»', to: 'false', test: Stub.SendManyKeepsEachOption}
-  - {what: send_many without an id drops delay, at: '«record.delay().count() != 0»', to: 'false', test: Stub.SendManyKeepsEachOption}
-  - {what: send_many without an id drops not_before, at: '«record.not_before()» ||', to: 'std::optional<Time>()', test: Stub.SendManyKeepsEachOption}
-  - {what: send_many without an id drops replace, at: '|| «record.replace()»', to: 'false', test: Stub.SendManyKeepsEachOption}
-  - {what: send_many without an id drops latest, at: '|| «record.latest()»', to: 'false', test: Stub.SendManyKeepsEachOption}
-  - {what: send_many with an id returns no partition, at: '«receipt.partition»', to: '0', test: Stub.SendManyKeepsEachOption}
-  - {what: send_many with an id returns no offset, at: '«receipt.offset»', to: '0', test: Stub.SendManyKeepsEachOption}
+  - {what: send with an id drops partition, at: '«options.partition»', to: 'std::nullopt'}
+  - {what: send with an id drops headers, at: '«options.headers»', to: 'std::vector<Header>()'}
+  - {what: send with an id drops not_before, at: '«options.not_before»', to: 'std::nullopt'}
+  - {what: start_send delay is too short, at: '«options.delay.value_or(Duration())»', to: «» / 1000, test: Stub.StartSendDelays}
+  - {what: send with an id is always the latest, at: '«record.latest()» ?', to: '«» || (record.delay().count() > 0 && !record.id().empty())'}
   - {what: send_many takes a negative partition for any, at: '«partition < 0»', to: 'false'}
   - {what: send_many takes 1970 for the current time, at: '«EB_EVENT_NOW»', to: '0', test: Stub.StartSendMany}
   - {what: send_many timeout is too short, at: 'limit = «check_timeout(timeout)»', to: «» / 1000}
-  - {what: send_many by handle timeout is too short, at: 'timeout_ms = «check_timeout(timeout)»', to: «» / 1000, on: cpp-handles}
 
 bindings/cpp/include/eventbroker/sender.hpp:
   - {what: Sender timeout is too short, at: '«detail::check_time("timeout", timeout).count()»', to: «» / 1000, test: Stub.SenderWaits}
@@ -184,12 +155,12 @@ bindings/cpp/include/eventbroker/topic.hpp:
   - {what: publish by handle drops payload, after: eb_event_topic_publish(, at: '«payload.size()»', to: '0', on: cpp-handles}
   - {what: send by handle drops partition, at: 'handle(), «partition», payload', to: '-1', on: cpp-handles}
   - {what: send by handle drops payload, after: eb_event_topic_send_later(, at: '«payload.size()»', to: '0', on: cpp-handles}
-  - {what: send_many by handle drops timeout, at: 'send_many( records, «timeout»', to: 'std::chrono::milliseconds(0)', on: cpp-handles}
+  - {what: send_many by handle drops timeout, at: 'detail::send_many(records, «timeout»', to: Duration(), on: cpp-handles}
   - {what: send_many by handle waits by default, after: send_many(const, at: 'milliseconds(«0»)', to: '1000', test: Stub.Timeouts}
-  - {what: send_many by handle with an id drops timeout, at: 'receipts(records, «timeout»);', to: 'std::chrono::milliseconds(0)', test: Stub.SendManyKeepsEachOption}
+  - {what: send by handle with options and an id drops timeout, at: 'options), «options.timeout»', to: Duration(), test: Stub.TimeoutsWithReceipts}
   - {what: send by handle with an id drops timeout, at: 'send_with_receipt(record, «timeout»', to: 'std::chrono::milliseconds(0)', test: Stub.TimeoutsWithReceipts}
   - {what: send by handle with an id waits by default, after: Receipt send_with_receipt(, at: 'milliseconds(«0»)', to: '1000', test: Stub.TimeoutsWithReceipts}
-  - {what: receipts by handle of a batch with an id drop timeout, after: 'detail::send_many_with_receipts(', at: '«timeout»', to: 'std::chrono::milliseconds(0)', test: Stub.TimeoutsWithReceipts}
+  - {what: receipts by handle of a batch with an id drop timeout, at: 'return send_many(records, «timeout»)', to: Duration(), test: Stub.TimeoutsWithReceipts}
   - {what: receipts by handle of a batch with an id wait by default, after: send_many_with_receipts(const, at: 'milliseconds(«0»)', to: '1000', test: Stub.TimeoutsWithReceipts}
   - {what: poll by handle drops topic, at: 'topic = «name_»', to: 'std::string()', on: cpp-handles}
   - {what: Topic join takes group for member, at: 'consumer(group, «member»)', to: group, test: Stub.TopicJoins}
@@ -210,13 +181,6 @@ bindings/cpp/include/eventbroker/consumer.hpp:
   - {what: next_rebalance takes assigned for revoked, at: 'partitions_of(«revoked»)', to: assigned, test: Stub.NextRebalance}
   - {what: next_rebalance takes revoked for assigned, at: 'partitions_of(«assigned»)', to: revoked, test: Stub.NextRebalance}
 
-bindings/cpp/include/eventbroker/deprecated.hpp:
-  - {what: publish_many by handle reverses messages, at: '«messages», payload_limit_', to: 'std::vector(«».rbegin(), «».rend())', test: Stub.BatchesByHandle}
-  - {what: publish_many by handle lacks max_payload, at: 'messages, «payload_limit_»', to: EB_EVENT_DEFAULT_PAYLOAD, test: Stub.PayloadLimit}
-  - {what: publish_many by handle hides errors, at: '«eb_event_topic_publish_many(handle(), rest...)»', to: «» * 0, test: Stub.BatchesByHandle}
-  - {what: ack_many by handle reverses positions, at: 'ack_many(«positions»,', to: 'std::vector(«».rbegin(), «».rend())', test: Stub.BatchesByHandle}
-  - {what: ack_many by handle hides errors, at: '«eb_event_consumer_ack_many(handle(), rest...)»', to: «» * 0, test: Stub.BatchesByHandle}
-
 # Results.
 bindings/cpp/include/eventbroker/record.hpp:
   - {what: poll payload ends at a NUL, at: '«std::string(next(record.payload_len))»', to: 'std::string(«».c_str())'}
@@ -232,7 +196,7 @@ bindings/cpp/include/eventbroker/consumer_record.hpp:
   - {what: Settlement of a record releases by default, at: '&record, Outcome how = «Outcome::ack»', to: 'Outcome::release', test: Stub.SettlementOfARecord}
 
 bindings/cpp/include/eventbroker/attributes.hpp:
-  - {what: header ignores the name, at: '«header.name == name»', to: 'true'}
+  - {what: header ignores the name, at: '«header.name == wanted»', to: 'true'}
 
 bindings/cpp/include/eventbroker/failure.hpp:
   - {what: redeliver_all takes the offsets of dead_letters, at: 'push_back(«record.delivery»)', to: record.offset}
@@ -246,38 +210,33 @@ bindings/cpp/include/eventbroker/description.hpp:
 
 bindings/cpp/include/eventbroker/start.hpp:
   - {what: the oldest start skips records without a time, at: '«EB_EVENT_START_OLDEST»', to: '1'}
-  - {what: the start at the end is the oldest, at: '«EB_EVENT_START_END»', to: EB_EVENT_START_OLDEST}
+  - {what: the start at the end is the oldest, at: 'Start(«EB_EVENT_START_END»)', to: EB_EVENT_START_OLDEST}
 
 # Services and loops. member.hpp carries the options that both have.
 bindings/cpp/include/eventbroker/member.hpp:
+  - {what: max_attempts is never omitted, at: '«given.max_attempts» ? 0', to: 'true', test: Stub.OmittedAndGiven}
+  - {what: jitter is never off, at: '«given.jitter == false»', to: 'false', test: Stub.OmittedAndGiven}
+  - {what: default backoff is too short, at: 'milliseconds(«100»)', to: '0'}
   - {what: serve drops member, at: '«given.member» ?', to: 'std::nullopt'}
-  - {what: serve drops max_attempts, at: '«given.max_attempts»', to: '3'}
-  - {what: serve backoff is too short, at: '«given.backoff.count()»', to: «» / 1000}
+  - {what: serve drops max_attempts, at: '«given.max_attempts.value_or(0)»', to: 'Integer(given.max_attempts ? 3 : 0)'}
+  - {what: serve backoff is too short, at: '«given.backoff.value_or(std::chrono::milliseconds(100)).count()»', to: «» / 1000}
   - {what: serve takes 0 for the default, at: '«flags | EB_EVENT_NO_DEFAULTS»', to: flags, test: Stub.ZeroMeansNoLimitAndNoBackoff}
-  - {what: serve drops max_backoff, at: '«given.max_backoff.count()»', to: '0'}
-  - {what: serve drops jitter, at: '«given.jitter»', to: 'false'}
-  - {what: serve handler_timeout is too short, at: '«given.handler_timeout.count()»', to: «» / 1000}
-  - {what: serve drops order, at: '«order_of(given)»', to: 'std::int64_t{0}'}
+  - {what: serve drops max_backoff, at: '«given.max_backoff.value_or(Duration()).count()»', to: '0'}
+  - {what: serve drops jitter, at: '«given.jitter == false»', to: 'true'}
+  - {what: serve handler_timeout is too short, at: '«given.handler_timeout.value_or(Duration()).count()»', to: «» / 1000}
+  - {what: serve drops order, at: '«order_of(given.order)»', to: 'std::int64_t{0}'}
   - {what: serve drops retry_for, at: '«check_retry_for(given.retry_for)»', to: '0'}
   - {what: serve takes a retry_for of 0 for the default, at: 'check_retry_for(«given.retry_for»)', to: '«» == std::chrono::milliseconds(0) ? std::nullopt : «»', test: Stub.ZeroIsNotTheDefault}
 
-bindings/cpp/include/eventbroker/given.hpp:
-  - {what: max_attempts is never omitted, at: '«options.max_attempts == 3»', to: 'false', test: Stub.OmittedAndGiven}
-  - {what: a given max_attempts of 3 is omitted, at: '!«options.given.max_attempts»', to: 'false', test: Stub.OmittedAndGiven}
-  - {what: jitter is never off, at: '«options.given.jitter»', to: 'false', test: Stub.OmittedAndGiven}
-  - {what: order is never omitted, at: '«options.order == Order::partition»', to: 'false', test: Stub.OmittedAndGiven}
-  - {what: a given order by partition is omitted, at: '!«options.given.order»', to: 'false', test: Stub.OmittedAndGiven}
-
-bindings/cpp/include/eventbroker/serve_options.hpp:
-  - {what: default workers of serve is off by one, at: 'workers = «1»', to: '2'}
-  - {what: default max_attempts of serve is off by one, at: 'std::int64_t max_attempts = «3»', to: '4'}
-  - {what: default backoff of serve is too short, at: 'backoff{«100»}', to: '0'}
-  - {what: serve has prefetch by default, at: 'prefetch = «0»', to: '1', test: Stub.NoPrefetchByDefault}
+bindings/cpp/include/eventbroker/order.hpp:
+  - {what: an omitted order is by partition, at: '(*order) : «0»', to: EB_EVENT_BY_PARTITION}
 
 bindings/cpp/include/eventbroker/workers.hpp:
-  - {what: serve drops prefetch, at: '«options_.prefetch»', to: '0'}
-  - {what: serve starts only one of its workers, at: 'i < «options_.workers»', to: '1'}
-  - {what: serve does not pass on workers, at: 'options_, «options_.workers»', to: '1'}
+  - {what: default workers of serve is off by one, at: 'workers.value_or(«1»)', to: '2'}
+  - {what: serve has prefetch by default, at: 'prefetch.value_or(«0»)', to: '1', test: Stub.NoPrefetchByDefault}
+  - {what: serve drops prefetch, at: '«options_.prefetch».value_or', to: 'std::optional<Integer>()'}
+  - {what: serve starts only one of its workers, at: 'i < «workers()»', to: '1'}
+  - {what: serve does not pass on workers, at: 'options_, «workers()»', to: '1'}
   - {what: serve drops on_assigned without on_revoked, at: 'return «options_.on_assigned» ||', to: nullptr}
   - {what: serve drops on_revoked without on_assigned, at: '|| «options_.on_revoked»', to: nullptr}
   - {what: serve swaps on_assigned and on_revoked, at: '«step == EB_EVENT_ASSIGNED» ?', to: '!(«»)'}
@@ -302,10 +261,8 @@ bindings/cpp/include/eventbroker/service.hpp:
   - {what: running is always false, at: '«eb_event_service_running(workers_->handle()) == 1»', to: 'false'}
 
 bindings/cpp/include/eventbroker/records.hpp:
-  - {what: default max_attempts of consume is off by one, at: 'max_attempts = «3»', to: '4'}
-  - {what: default backoff of consume is too short, at: 'backoff{«100»}', to: '0'}
   - {what: consume timeout is too short, at: '«options.timeout»', to: 'options.timeout ? std::optional(*options.timeout / 1000) : std::nullopt'}
-  - {what: consume does not watch handler_timeout, at: 'if («options.handler_timeout.count() != 0»)', to: 'false'}
+  - {what: consume does not watch handler_timeout, at: 'if («has_time_limit(options)»)', to: 'false'}
   - {what: stop_loop does nothing, at: 'stop(«member_->handle»)', to: '0'}
   - {what: batches drop size, at: '«size.value("size")»', to: EB_EVENT_MAX_RECORDS}
   - {what: batches wait is too short, at: '«wait.count()»', to: «» / 1000}

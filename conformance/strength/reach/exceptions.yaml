@@ -58,7 +58,6 @@ python:
   test_tasks_run_while_a_pubsub_waits: [return await arun(]
 
 cpp:
-  BatchesByHandle: [deprecated.hpp]
   NextRebalance: [next_rebalance]
   TopicJoins: ["topic.hpp join:"]
   Connect: [Owner &&owner]

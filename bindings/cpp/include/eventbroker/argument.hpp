@@ -1,4 +1,4 @@
-/// argument.hpp - Text, Integer and Time, the types for strings, integers and times, and checks for other arguments.
+/// argument.hpp - Text, Integer, Duration and Time, the types of arguments, and checks for their values.
 #pragma once
 
 #include <eventbroker/error.hpp>
@@ -71,34 +71,52 @@ class Integer {
 class Time;
 
 namespace EVENTBROKER_DETAIL {
+
 inline std::int64_t not_before_ms(const std::optional<Time> &not_before);
+
+inline constexpr std::chrono::milliseconds saturated{std::int64_t{1} << 62};
+
+/// Converts to milliseconds. A time that might overflow stays out of range, so that calls refuse it.
+template <typename Unit>
+constexpr std::chrono::milliseconds saturate(Unit time) {
+    const std::chrono::duration<double, std::milli> rough = time;
+    if (-saturated < rough && rough < saturated) {
+        return std::chrono::floor<std::chrono::milliseconds>(time);
+    }
+    return rough.count() < 0 ? -saturated : saturated;
+}
+
 } // namespace EVENTBROKER_DETAIL
+
+/// A duration. You can pass whole milliseconds or any coarser unit; finer units and floating-point counts do not
+/// compile, so round them yourself. A value never overflows: if it is out of range, the call throws
+/// std::invalid_argument.
+class Duration : public std::chrono::milliseconds {
+  public:
+    constexpr Duration() noexcept : std::chrono::milliseconds(0) {}
+    constexpr Duration(std::chrono::milliseconds time) noexcept : std::chrono::milliseconds(time) {}
+
+    template <typename Count, typename Period,
+              typename = std::enable_if_t<
+                  std::is_convertible_v<std::chrono::duration<Count, Period>, std::chrono::milliseconds>>>
+    constexpr Duration(std::chrono::duration<Count, Period> time) noexcept
+        : std::chrono::milliseconds(detail::saturate(time)) {}
+};
 
 /// A time. You can pass any time_point of std::chrono::system_clock; parts of a millisecond are cut off. Only
 /// not_before is rounded up, so that no record is due early.
 class Time {
   public:
-    template <typename Duration>
-    constexpr Time(std::chrono::time_point<std::chrono::system_clock, Duration> time)
-        : since_1970_(saturate(time.time_since_epoch())),
-          is_cut_(since_1970_.count() >= 0 && since_1970_ < limit && since_1970_ < time.time_since_epoch()) {}
+    template <typename Unit>
+    constexpr Time(std::chrono::time_point<std::chrono::system_clock, Unit> time)
+        : since_1970_(detail::saturate(time.time_since_epoch())),
+          is_cut_(since_1970_.count() >= 0 && since_1970_ < detail::saturated &&
+                  since_1970_ < time.time_since_epoch()) {}
 
     [[nodiscard]] constexpr std::chrono::milliseconds since_1970() const noexcept { return since_1970_; }
 
   private:
     friend std::int64_t EVENTBROKER_DETAIL::not_before_ms(const std::optional<Time> &not_before);
-
-    static constexpr std::chrono::milliseconds limit{std::int64_t{1} << 62};
-
-    /// Converts to milliseconds. A time that might overflow stays out of range, so that calls refuse it.
-    template <typename Duration>
-    static constexpr std::chrono::milliseconds saturate(Duration time) {
-        const std::chrono::duration<double, std::milli> rough = time;
-        if (-limit < rough && rough < limit) {
-            return std::chrono::floor<std::chrono::milliseconds>(time);
-        }
-        return rough.count() < 0 ? -limit : limit;
-    }
 
     std::chrono::milliseconds since_1970_;
     bool is_cut_; ///< whether a time from 1970 on has lost a part of a millisecond
@@ -131,7 +149,7 @@ inline std::chrono::milliseconds check_time(const char *option, std::chrono::mil
 
 /// Returns retry_for for the C interface: milliseconds, or 0 if it is omitted. The library would take a given 0 for the
 /// default, and its message states a range that includes 0.
-inline std::int64_t check_retry_for(std::optional<std::chrono::milliseconds> retry_for) {
+inline std::int64_t check_retry_for(std::optional<Duration> retry_for) {
     if (!retry_for) {
         return 0;
     }
@@ -146,7 +164,7 @@ inline std::int64_t check_retry_for(std::optional<std::chrono::milliseconds> ret
 }
 
 /// Returns the timeout for the C interface: milliseconds, or -1 for no limit.
-inline std::int64_t check_timeout(std::optional<std::chrono::milliseconds> timeout) {
+inline std::int64_t check_timeout(std::optional<Duration> timeout) {
     return timeout ? check_time("timeout", *timeout).count() : -1;
 }
 

@@ -6,6 +6,9 @@
 ///     }
 #pragma once
 
+#include <eventbroker/argument.hpp>
+#include <eventbroker/error.hpp>
+#include <eventbroker/owned_text.hpp>
 #include <eventbroker/print.hpp>
 #include <eventbroker/words.hpp>
 
@@ -31,6 +34,9 @@ struct AttributesFrame {
 
 /// A header of a record. A record may have several headers with the same name.
 struct Header {
+    Header() = default;
+    Header(OwnedText its_name, OwnedText its_value) noexcept : name(std::move(its_name)), value(std::move(its_value)) {}
+
     std::string name;
     std::string value;
 };
@@ -70,9 +76,10 @@ class Attributes {
     }
 
     /// Returns the value of the first header with this name, or "" if no header has it.
-    [[nodiscard]] std::string header(std::string_view name) const {
+    [[nodiscard]] std::string header(Text name) const {
+        const std::string wanted = detail::own(name, "name");
         for (Header &header : headers()) {
-            if (header.name == name) {
+            if (header.name == wanted) {
                 return std::move(header.value);
             }
         }

@@ -62,9 +62,9 @@ enum class Outcome {
 /// Settles a delivery, except with Outcome::keep. A ConsumerRecord converts to a Settlement that acknowledges it.
 struct Settlement {
     Settlement(std::int64_t partition_number, std::int64_t delivery_number, Outcome how = Outcome::ack,
-               std::chrono::milliseconds rest_time = {})
+               Duration rest_time = {})
         : partition(partition_number), delivery(delivery_number), outcome(how), rest(rest_time) {}
-    Settlement(const ConsumerRecord &record, Outcome how = Outcome::ack, std::chrono::milliseconds rest_time = {})
+    Settlement(const ConsumerRecord &record, Outcome how = Outcome::ack, Duration rest_time = {})
         : Settlement(record.partition, record.delivery, how, rest_time) {}
 
     std::int64_t partition;
@@ -73,7 +73,7 @@ struct Settlement {
 
     /// How long Consumer::next then takes nothing from the partition for this group, up to 24 h. With
     /// Outcome::keep and Outcome::fail it must be 0.
-    std::chrono::milliseconds rest;
+    Duration rest;
 };
 
 /// The result of Consumer::next.

@@ -110,16 +110,16 @@ class Owner : public Handle<Close> {
     static Broker open_file(Text path, const FileOptions &given) {
         require_abi(eb_abi_version());
         const std::int64_t timeout = given.timeout.count();
-        if (timeout == 0 || given.capacity_per_partition == 0) { // the library would take the default
-            refuse(timeout == 0 ? "timeout" : "capacity_per_partition", "must be more than 0");
+        if (timeout == 0) { // the library would take the default
+            refuse("timeout", "must be more than 0");
         }
         Log log;
         const eb_file_options options{sizeof options,
-                                      given.capacity_per_partition.value_or(0),
-                                      given.max_payload.value_or(0),
+                                      zero_if_omitted("capacity_per_partition", given.capacity_per_partition),
+                                      given.max_payload.value_or(0).value("max_payload"),
                                       to_switch(given.binary),
                                       to_switch(given.kafka_limits),
-                                      given.max_bytes.value_or(0),
+                                      given.max_bytes.value_or(0).value("max_bytes"),
                                       !given.create,
                                       to_sync(given.sync, given.sync_sends),
                                       timeout,
@@ -137,12 +137,12 @@ class Owner : public Handle<Close> {
         Log log;
         const eb_at_options options{sizeof options,
                                     zero_if_omitted("capacity", wanted.capacity),
-                                    wanted.max_payload.value_or(0),
+                                    wanted.max_payload.value_or(0).value("max_payload"),
                                     to_switch(wanted.binary),
-                                    wanted.max_bytes.value_or(0),
+                                    wanted.max_bytes.value_or(0).value("max_bytes"),
                                     to_sync(wanted.sync, wanted.sync_sends),
-                                    zero_if_omitted("timeout", wanted.timeout).count(),
-                                    zero_if_omitted("lease", wanted.lease).count(),
+                                    zero_if_omitted("timeout", wanted.timeout),
+                                    zero_if_omitted("lease", wanted.lease),
                                     wanted.credentials.data(),
                                     Text(wanted.credentials).size(),
                                     wanted.ca.data(),
@@ -165,12 +165,16 @@ class Owner : public Handle<Close> {
     static std::int64_t to_switch(std::optional<bool> on) { return !on ? 0 : *on ? EB_ON : EB_OFF; }
 
     /// Refuses a value of 0, because the library would take the default.
-    template <typename Value>
-    static Value zero_if_omitted(const char *name, std::optional<Value> option) {
-        if (option == Value{}) {
+    static std::int64_t zero_if_omitted(const char *name, std::optional<Integer> option) {
+        const std::int64_t value = option.value_or(0).value(name);
+        if (option && value == 0) {
             refuse(name, "must be more than 0");
         }
-        return option.value_or(Value{});
+        return value;
+    }
+
+    static std::int64_t zero_if_omitted(const char *name, std::optional<Duration> option) {
+        return option ? zero_if_omitted(name, option->count()) : 0;
     }
 
     /// Returns options that point into given and log.

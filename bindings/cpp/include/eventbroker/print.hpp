@@ -1,7 +1,7 @@
 /// print.hpp - prints strings, times, lists and optional values.
 #pragma once
 
-#include <eventbroker/system.hpp>
+#include <eventbroker/owned_text.hpp>
 
 #include <chrono>
 #include <cstdint>
@@ -32,6 +32,10 @@ inline std::ostream &operator<<(std::ostream &out, Printed<std::string> printed)
     return out << std::quoted(printed.value);
 }
 
+inline std::ostream &operator<<(std::ostream &out, Printed<OwnedText> printed) {
+    return out << Printed<std::string>{printed.value};
+}
+
 inline std::ostream &operator<<(std::ostream &out, Printed<bool> printed) {
     return out << (printed.value ? "true" : "false");
 }
@@ -40,8 +44,8 @@ inline std::ostream &operator<<(std::ostream &out, Printed<std::chrono::millisec
     return out << printed.value.count();
 }
 
-template <typename Clock, typename Duration>
-std::ostream &operator<<(std::ostream &out, Printed<std::chrono::time_point<Clock, Duration>> printed) {
+template <typename Clock, typename Unit>
+std::ostream &operator<<(std::ostream &out, Printed<std::chrono::time_point<Clock, Unit>> printed) {
     return out << printed.value.time_since_epoch().count();
 }
 
@@ -75,6 +79,10 @@ std::ostream &operator<<(std::ostream &out, Printed<std::vector<Value>> printed)
         separator = ", ";
     }
     return out << (printed.value.empty() ? "[]" : "]");
+}
+
+inline std::ostream &operator<<(std::ostream &out, Printed<TextList> printed) {
+    return out << Printed<std::vector<std::string>>{printed.value};
 }
 
 } // namespace eventbroker::EVENTBROKER_DETAIL

@@ -1,4 +1,4 @@
-/// receipt.hpp - Receipt: what Broker::send returns.
+/// receipt.hpp - Receipt: what EventBroker::send returns.
 #pragma once
 
 #include <eventbroker.h>

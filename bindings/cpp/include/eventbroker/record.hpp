@@ -42,7 +42,7 @@ struct BrokerMessage {
     Text payload;
 };
 
-/// The position of a record, from EventBroker::send and for EventBroker::ack_many.
+/// The position of a record, from Sender::stop and for EventBroker::ack_many.
 struct BrokerPosition {
     std::int64_t partition;
     std::int64_t offset;

@@ -6,6 +6,7 @@
 
 #include <eventbroker.h>
 #include <eventbroker/argument.hpp>
+#include <eventbroker/error.hpp>
 
 #include <chrono>
 #include <cstdint>
@@ -18,10 +19,14 @@ class Start {
     /// Stands for the first record whose time is at least this time, in the history or queued. If there is no such
     /// record, it stands for the end. The time is from 1970 through 9999. A delayed record counts from when it was
     /// due. A record from publish() has no time, so it counts from when it was settled, or else from now.
-    Start(Time time) noexcept : value_(time.since_1970().count()) {}
+    Start(Time time) : value_(time.since_1970().count()) {
+        if (value_ == EB_EVENT_START_END) { // the library would take it for end()
+            detail::refuse("start", "is after the year 9999");
+        }
+    }
 
-    template <typename Duration>
-    Start(std::chrono::time_point<std::chrono::system_clock, Duration> time) : Start(Time(time)) {}
+    template <typename Unit>
+    Start(std::chrono::time_point<std::chrono::system_clock, Unit> time) : Start(Time(time)) {}
 
     /// Stands for the oldest record that the topic has.
     [[nodiscard]] static Start oldest() noexcept { return Start(EB_EVENT_START_OLDEST); }

@@ -27,7 +27,8 @@ class WordWriter {
         bytes(value.data(), value.size());
     }
 
-    void nullable_string(const std::optional<std::string> &value) {
+    template <typename String>
+    void nullable_string(const std::optional<String> &value) {
         if (value) {
             string(*value);
         } else {
