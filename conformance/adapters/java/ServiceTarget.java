@@ -148,9 +148,12 @@ abstract class ServiceTarget extends GateTarget {
         return find(services, name).stop(limit);
     }
 
-    public boolean drain(String name, Duration limit) throws InterruptedException {
-        Service service = find(services, name);
-        return limit == null ? service.drain() : service.drain(limit);
+    public void drain(String name, Duration limit) throws InterruptedException {
+        if (limit == null) {
+            find(services, name).drain();
+        } else {
+            find(services, name).drain(limit);
+        }
     }
 
     public String serviceIdle(String name, Duration limit) throws InterruptedException {

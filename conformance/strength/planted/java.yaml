@@ -267,15 +267,14 @@ bindings/java/src/main/java/io/github/eventbroker/Service.java:
   - {what: running is always true, at: '«member.call(Call::eventServiceRunning) == 1»', to: 'true'}
   - {what: stop drains, at: '«Abi.EVENT_UNTIL_STOPPED», Deadline.NO_LIMIT', to: Abi.EVENT_UNTIL_DRAINED}
   - {what: stop with a limit drains, at: '«Abi.EVENT_UNTIL_STOPPED», Check', to: Abi.EVENT_UNTIL_DRAINED}
-  - {what: stop drops limit, at: '«Check.millis("timeout", timeout)»).late', to: «» * 0, test: TimeoutTest#stopping}
-  - {what: stop limit is too short, at: '«Check.millis("timeout", timeout)»).late', to: «» / 1000, test: TimeoutTest#stopping}
+  - {what: stop drops limit, at: 'STOPPED, «Check.millis("timeout", timeout)»)', to: «» * 0, test: TimeoutTest#stopping}
+  - {what: stop limit is too short, at: 'STOPPED, «Check.millis("timeout", timeout)»)', to: «» / 1000, test: TimeoutTest#stopping}
   - {what: stop drops late records, at: '«late.stream().map(this::held).toList()»', to: List.of()}
   - {what: drain stops, at: '«Abi.EVENT_UNTIL_DRAINED», Deadline.NO_LIMIT', to: Abi.EVENT_UNTIL_STOPPED}
-  - {what: drain with a limit stops, at: '«Abi.EVENT_UNTIL_DRAINED», Check', to: Abi.EVENT_UNTIL_STOPPED}
-  - {what: drain drops limit, at: '«Check.millis("timeout", timeout)»).drained', to: «» * 0, test: TimeoutTest#stopping}
-  - {what: drain limit is too short, at: '«Check.millis("timeout", timeout)»).drained', to: «» / 1000, test: TimeoutTest#stopping}
-  - {what: drain ignores idle, at: '«(flags & Abi.EVENT_NOT_IDLE) == 0»', to: 'true'}
-  - {what: drain ignores late, at: '«late.isEmpty()»', to: 'true'}
+  - {what: drain with a limit stops, at: '«Abi.EVENT_UNTIL_DRAINED», millis', to: Abi.EVENT_UNTIL_STOPPED}
+  - {what: drain drops limit, at: 'millis = «Check.millis("timeout", timeout)»', to: «» * 0, test: TimeoutTest#stopping}
+  - {what: drain limit is too short, at: 'millis = «Check.millis("timeout", timeout)»', to: «» / 1000, test: TimeoutTest#stopping}
+  - {what: drain interrupts no handler, at: 'if («deadline.isOver()»)', to: 'false', test: WorkerTest#aDrainThatLeavesRecordsThrowsAndInterruptsItsHandlers}
   - {what: service_idle drops limit, at: 'IDLE, «Check.millis("timeout", timeout)»', to: «» * 0, test: TimeoutTest#waitingForIdle}
   - {what: service_idle limit is too short, at: 'IDLE, «Check.millis("timeout", timeout)»', to: «» / 1000, test: TimeoutTest#waitingForIdle}
   - {what: service_idle drops the failure, at: '? «failure» : crash', to: 'null'}

@@ -1,5 +1,4 @@
 import io.github.eventbroker.EventBroker
-import kotlin.concurrent.thread
 
 fun main(args: Array<String>) {
     EventBroker.at(args.firstOrNull() ?: "memory:").use { broker ->
@@ -8,11 +7,8 @@ fun main(args: Array<String>) {
         broker.send("orders", "book")
         val billing = broker.serve("orders", "billing") { record -> broker.send("invoices", record.payload()) }
         val printer = broker.serve("invoices", "printer") { invoice -> println("billed ${invoice.payload()}") }
-        // Without this thread, the program would wait for more orders until Ctrl-C or SIGTERM.
-        thread {
-            billing.drain()
-            printer.drain()
-        }
-        EventBroker.run(billing, printer)
+        // A worker that waits for more orders calls EventBroker.run(billing, printer) instead.
+        billing.drain()
+        printer.drain()
     }
 }

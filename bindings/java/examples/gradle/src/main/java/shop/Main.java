@@ -2,7 +2,6 @@ package shop;
 
 import io.github.eventbroker.EventBroker;
 import java.util.List;
-import java.util.concurrent.ForkJoinPool;
 
 public class Main {
     public static void main(String[] args) throws InterruptedException {
@@ -10,9 +9,7 @@ public class Main {
             broker.create("orders", List.of("billing"));
             broker.send("orders", "book");
             var billing = broker.serve("orders", "billing", record -> System.out.println("billed " + record.payload()));
-            // Without this line, the program would wait for more orders until Ctrl-C or SIGTERM.
-            ForkJoinPool.commonPool().submit(() -> billing.drain());
-            EventBroker.run(billing);
+            billing.drain(); // a worker that waits for more orders calls EventBroker.run(billing) instead
         }
     }
 }

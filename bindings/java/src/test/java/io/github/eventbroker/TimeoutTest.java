@@ -122,7 +122,7 @@ class TimeoutTest {
     void stopping() throws Throwable {
         Service service = hangingService();
         assertWaits(TimedOutException.class, () -> service.await(TIMEOUT));
-        assertWaits(() -> assertFalse(service.drain(TIMEOUT)));
+        assertWaits(TimedOutException.class, () -> service.drain(TIMEOUT));
         assertWaits(() -> assertEquals(1, service.stop(TIMEOUT).size()));
     }
 

@@ -213,7 +213,7 @@ class WorkerTest {
                 AssertionError.class,
                 assertThrows(CompletionException.class, () -> service.waitIdle(HANG_LIMIT))
                         .getCause());
-        assertTrue(service.drain(HANG_LIMIT));
+        service.drain(HANG_LIMIT);
         assertEquals(List.of("a1", "a2", "a3"), List.copyOf(seen));
         assertEquals("a", broker.deadLetters("t", "g").getFirst().payload());
         assertRemaining();
@@ -317,7 +317,7 @@ class WorkerTest {
                 }
             };
         });
-        assertTrue(service.drain());
+        service.drain();
         assertEquals(2, broker.deadLetters("t", "g").size());
     }
 
@@ -390,7 +390,22 @@ class WorkerTest {
         }
         service.close();
         assertEquals(List.of("revoked"), List.copyOf(seen));
-        assertFalse(service.drain(Duration.ZERO));
+        assertThrows(TimedOutException.class, () -> service.drain(Duration.ZERO));
+        assertRemaining("a1", "b1");
+    }
+
+    @Test
+    void aDrainThatLeavesRecordsThrowsAndInterruptsItsHandlers() throws Exception {
+        Service service = broker.serve("t", "g", record -> {
+            see(record);
+            assertThrows(InterruptedException.class, () -> Thread.sleep(HANG_LIMIT));
+            seen.add("interrupted");
+        });
+        assertEquals("a1", seen.take());
+        var thrown = assertThrows(TimedOutException.class, () -> service.drain(Duration.ofMillis(1)));
+        assertTrue(thrown.getMessage().contains("drain has left 2 records"), thrown.getMessage());
+        assertEquals("interrupted", seen.take());
+        assertFalse(service.isRunning());
         assertRemaining("a1", "b1");
     }
 
@@ -412,7 +427,7 @@ class WorkerTest {
         Service service = borrowed.serve("t", "g", this::see);
         borrowed.close();
         topic.send("c", new SendOptions(), HANG_LIMIT);
-        assertTrue(service.drain(HANG_LIMIT));
+        service.drain(HANG_LIMIT);
         assertEquals(List.of("a1", "b1", "c1"), List.copyOf(seen));
     }
 }
