@@ -161,14 +161,13 @@ bindings/java/src/main/java/io/github/eventbroker/SendOptions.java:
   - {what: send drops a key without time and headers, at: '«key.isEmpty()» &&', to: 'true', test: ApiTest#aSingleAttributeIsSent}
   - {what: send drops headers without time and key, at: '«headers.isEmpty()»', to: 'true', test: ApiTest#aSingleAttributeIsSent}
   - {what: send takes name for value in headers, at: '"headers", «header.value()»', to: header.name()}
-  - {what: send takes replace false for true, at: 'this.replace = «replace»', to: 'true'}
-  - {what: send drops replace without id, at: 'hasId() || «replace»', to: 'false'}
+  - {what: send takes latest false for true, at: 'this.latest = «latest»', to: 'true'}
+  - {what: send drops latest without id, at: 'hasId() || «latest»', to: 'false'}
   - {what: send with id trims payload, at: '"payload", «payload»', to: 'payload == null ? null : payload.trim()'}
 bindings/java/src/main/java/io/github/eventbroker/ProducerRecord.java:
   - {what: send_many trims payload, at: '.string("payload", «payload»)', to: 'payload == null ? null : payload.trim()'}
   - {what: send_many takes name for value in headers, at: 'headers.add(«value»)', to: 'value == null ? null : name'}
-  - {what: send_many drops latest without id, at: 'replace || «latest»', to: 'false', test: SendManyTest#anErrorNamesTheRecord}
-  - {what: send_many drops replace without id, at: 'null || «replace»', to: 'false', test: SendManyTest#anErrorNamesTheRecord}
+  - {what: send_many drops latest without id, at: 'null || «latest»', to: 'false', test: SendManyTest#anErrorNamesTheRecord}
   - {what: send_many takes bytes for text, at: '«Bytes.payload(payload)»', to: new String(payload), test: SendManyTest#itTakesBytes}
 bindings/java/src/main/java/io/github/eventbroker/Bytes.java:
   - {what: payload_bytes encodes text, at: '«of(payload())»', to: payload().getBytes(UTF_8), test: ApiTest#everyBrokerCarriesBytes}

@@ -55,7 +55,6 @@ public final class ProducerRecord {
     private String id = "";
     private Duration delay;
     private Instant notBefore;
-    private boolean replace;
     private boolean latest;
 
     /** Creates a record without a key and headers. */
@@ -114,15 +113,9 @@ public final class ProducerRecord {
         return this;
     }
 
-    /** Makes the record replace the delayed record with its id. The default is false. */
-    public ProducerRecord replace(boolean replace) {
-        this.replace = replace;
-        return this;
-    }
-
     /**
-     * Does the same as {@link #replace}, but needs no delay, and the record is never a duplicate. A batch with such a
-     * record never waits for room. The default is false.
+     * Makes the record replace the delayed record with its id, and never be a duplicate. A batch with such a record
+     * never waits for room. The default is false.
      */
     public ProducerRecord latest(boolean latest) {
         this.latest = latest;
@@ -153,14 +146,14 @@ public final class ProducerRecord {
     }
 
     private boolean needsExtension() {
-        return !id.isEmpty() || delay != null || notBefore != null || replace || latest;
+        return !id.isEmpty() || delay != null || notBefore != null || latest;
     }
 
     private void writeExtension(FrameWriter frame) {
         frame.string("id", id)
                 .number(delay == null ? 0 : Check.delayMillis("delay", delay))
                 .number(notBefore == null ? 0 : Check.notBeforeMillis(notBefore))
-                .number(SendOptions.encodeReplace(replace, latest));
+                .number(latest ? Abi.EVENT_LATEST : 0);
     }
 
     private static int length(String text) {

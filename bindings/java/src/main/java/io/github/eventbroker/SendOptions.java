@@ -16,7 +16,6 @@ public final class SendOptions {
     private long time = NOW;
     private String key = "";
     private String id = "";
-    private boolean replace;
     private boolean latest;
     private final List<Attributes.Header> headers = new ArrayList<>();
 
@@ -84,18 +83,9 @@ public final class SendOptions {
     }
 
     /**
-     * Makes the record replace the delayed record with its id. It needs an {@link #id}, and {@link #delay} or {@link
-     * #notBefore}. If the old record is published already, the new record is a duplicate. The default is false.
-     */
-    public SendOptions replace(boolean replace) {
-        this.replace = replace;
-        return this;
-    }
-
-    /**
-     * Does the same as {@link #replace}, but needs no delay, and the record is never a duplicate. If the old record is
-     * published already, both are handled. So a repeated call sends the record again. A call with this option never
-     * waits for room. The default is false.
+     * Makes the record replace the delayed record with its {@link #id}. The record is never a duplicate: if the old
+     * record is published already, both are handled. So a repeated call sends the record again. A call with this option
+     * never waits for room. The default is false.
      */
     public SendOptions latest(boolean latest) {
         this.latest = latest;
@@ -108,7 +98,7 @@ public final class SendOptions {
 
     /** Returns whether only the frame "record" can carry these options. The frame "attributes" costs less. */
     boolean needsRecord() {
-        return hasId() || replace || latest;
+        return hasId() || latest;
     }
 
     /** Returns the frame "record". */
@@ -117,16 +107,8 @@ public final class SendOptions {
                 .string("id", id)
                 .number(delay)
                 .number(notBefore)
-                .number(encodeReplace(replace, latest))
+                .number(latest ? Abi.EVENT_LATEST : 0)
                 .toBytes();
-    }
-
-    /** Returns the field "replace" of that frame. */
-    static long encodeReplace(boolean replace, boolean latest) {
-        if (latest) {
-            return Abi.EVENT_LATEST;
-        }
-        return replace ? Abi.EVENT_REPLACE : 0;
     }
 
     /** Returns the frame "attributes". */

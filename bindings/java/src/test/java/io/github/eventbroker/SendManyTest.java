@@ -97,7 +97,6 @@ class SendManyTest {
         assertRefused("id of record 1: has half of a surrogate", new ProducerRecord("x").id("\ud83d"));
         assertRefused("delay of record 1: ", new ProducerRecord("x").delay(Duration.ofNanos(-1)));
         assertRefused("not_before of record 1: ", new ProducerRecord("x").notBefore(Instant.MAX));
-        assertRefused("replace of record 1: ", new ProducerRecord("x").replace(true));
         assertRefused("latest of record 1: ", new ProducerRecord("x").latest(true));
     }
 
