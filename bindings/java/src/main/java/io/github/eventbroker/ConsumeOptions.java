@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /**
  * Options of {@link EventBroker#consume}, for example {@code new ConsumeOptions().timeout(Duration.ofSeconds(1))}.
- * {@link ServeOptions} lists the defaults of the order and the retries.
+ * {@link ServeOptions} describes the defaults of the order and the retries.
  */
 public final class ConsumeOptions {
     final ServeOptions service = new ServeOptions(); // for the library, a loop is a service

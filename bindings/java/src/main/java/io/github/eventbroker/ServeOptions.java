@@ -4,18 +4,8 @@ import java.time.Duration;
 import java.util.function.BiConsumer;
 
 /**
- * Options of {@link EventBroker#serve}, for example {@code new ServeOptions().workers(3)}. Some defaults depend on the
- * call that has returned the broker:
- *
- * <table class="striped">
- *   <caption>Defaults</caption>
- *   <tr><th>option<th>{@link EventBroker#at}<th>a constructor, {@code open} or {@code connect}
- *   <tr><td>{@link #order}<td>the group's order; {@code KEY} for a new group<td>{@code PARTITION}
- *   <tr><td>{@link #retryFor}<td>an hour; no limit with {@code maxAttempts}<td>no limit
- *   <tr><td>{@link #maxAttempts}<td>no limit<td>3; no limit with {@code retryFor}
- *   <tr><td>{@link #maxBackoff}<td>a minute<td>ten seconds
- *   <tr><td>{@link #jitter}<td>true<td>false
- * </table>
+ * Options of {@link EventBroker#serve}, for example {@code new ServeOptions().workers(3)}. By default, a failing record
+ * is retried for an hour, with back-offs from 100 ms to a minute.
  */
 public final class ServeOptions {
     int workers = 1;
@@ -60,7 +50,7 @@ public final class ServeOptions {
      * Sets how long a failing record is retried before it becomes a dead letter, up to 3,650 days. The record's
      * back-offs count, and its failed attempts after the first. The time that it waits for a worker does not count.
      * With {@link #maxAttempts}, the first limit that is reached holds. If you set neither, a record is retried for an
-     * hour with {@link EventBroker#at}, and otherwise gets 3 attempts.
+     * hour.
      */
     public ServeOptions retryFor(Duration retryFor) {
         this.retryFor = Check.retryMillis(retryFor);
@@ -69,7 +59,7 @@ public final class ServeOptions {
 
     /**
      * Sets how often a record may fail before it becomes a dead letter; 0 means no limit. By default, only the time is
-     * limited with {@link EventBroker#at} or {@link #retryFor}. Otherwise the default is 3.
+     * limited; see {@link #retryFor}. If you set only this option, the time has no limit.
      */
     public ServeOptions maxAttempts(int maxAttempts) {
         this.maxAttempts = Check.range("max_attempts", maxAttempts, 0, Integer.MAX_VALUE);
@@ -87,7 +77,7 @@ public final class ServeOptions {
 
     /**
      * Sets the longest back-off, which must be at least {@link #backoff}. Zero selects the default, or the first
-     * back-off if that is longer. The default is a minute with {@link EventBroker#at}, and otherwise ten seconds.
+     * back-off if that is longer. The default is a minute.
      */
     public ServeOptions maxBackoff(Duration maxBackoff) {
         this.maxBackoff = Check.millis("max_backoff", maxBackoff);
@@ -96,7 +86,7 @@ public final class ServeOptions {
 
     /**
      * Shortens each back-off by up to a half, so that records that fail together are not retried together. The default
-     * is true with {@link EventBroker#at}, and otherwise false.
+     * is true.
      */
     public ServeOptions jitter(boolean jitter) {
         this.jitter = jitter;
