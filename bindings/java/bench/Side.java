@@ -103,7 +103,9 @@ final class Side {
         broker.create(TOPIC, PARTITIONS);
         var order = queue.endsWith("+bykey") ? EventBroker.Order.KEY : EventBroker.Order.PARTITION;
         var serving = new ServeOptions().workers(workers).order(order);
-        broker.serve(TOPIC, GROUP, serving, record -> handle(record.payload()));
+        broker.serve(TOPIC, GROUP, serving, record -> {
+            handle(record.payload());
+        });
         var options = new SendOptions[1000];
         Arrays.setAll(options, i -> queue.contains("+") ? new SendOptions().key("customer-" + i) : new SendOptions());
         return (payload, count) -> {

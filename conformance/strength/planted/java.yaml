@@ -283,6 +283,16 @@ bindings/java/src/main/java/io/github/eventbroker/Service.java:
   - {what: close_service does not wait, at: 'long timeout = «Deadline.NO_LIMIT»', to: 0L}
   - {what: run drops its last service, at: 'c.eventRun(c.words(handles), «handles.length»', to: 'Math.min(«», 1)'}
   - {what: run stops no service after an interrupt, at: 'stopTogether(«handles»)', to: 'new long[0]', test: RunTest#anInterruptStopsAllServicesAndWaitsForTheirHandlers}
+bindings/java/src/main/java/io/github/eventbroker/HandlerResult.java:
+  - {what: serve acks a handler that returns false, at: 'when «!b»', to: 'b && !b', test: HandlerResultTest#aFailureFailsTheAttemptOfAService}
+  - {what: serve acks the -1 of publish, at: 'Long n when n == «-1»', to: '-9', test: HandlerResultTest#aFailureFailsTheAttemptOfAService}
+  - {what: serve acks a stream, at: '«IS_UNFINISHED.get(part.getClass())»', to: 'part == this', test: HandlerResultTest#aFailureFailsTheAttemptOfAService}
+  - {what: serve does not wait for futures, at: '«parts.awaitFutures();»', to: ';', test: HandlerResultTest#aFailureFailsTheAttemptOfAService}
+  - {what: serve waits for no future after a failure, at: '«(future = futures.poll()) != null»', to: 'failure == null && «»', test: HandlerResultTest#aFailureDoesNotEndTheWait}
+  - {what: an interrupt cancels no future, at: '«future.cancel(true)»', to: future.isDone(), test: HandlerResultTest#anInterruptCancelsTheFutureOfALoopAndCostsNoAttempt}
+  - {what: an interrupt acks the record of a loop, at: 'forEach(«HeldRecord::release»)', to: 'HeldRecord::attempt', test: HandlerResultTest#anInterruptCancelsTheFutureOfALoopAndCostsNoAttempt}
+  - {what: a settled record fails by its result, at: '«records.stream().allMatch(HeldRecord::revoked)»', to: 'false', test: HandlerResultTest#aSettledRecordHasNoFailureByItsResult}
+  - {what: one settled record excuses a batch, at: '«allMatch»', to: anyMatch, test: HandlerResultTest#aFailureOfABatchFailsItsUnsettledRecords}
 bindings/java/src/main/java/io/github/eventbroker/JoinRules.java:
   - {what: join_with from at has order partition by default, at: '«EventBroker.Order.OMITTED»', to: '1'}
 bindings/java/src/main/java/io/github/eventbroker/Records.java:

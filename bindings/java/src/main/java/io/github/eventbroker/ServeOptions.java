@@ -121,7 +121,7 @@ public final class ServeOptions {
     }
 
     /**
-     * Sets a function that the worker calls if the handler throws, before it settles the record. By default, the
+     * Sets a function that the worker calls if the handler fails, before it settles the record. By default, the
      * service logs a warning.
      */
     public ServeOptions onError(BiConsumer<HeldRecord, Throwable> onError) {

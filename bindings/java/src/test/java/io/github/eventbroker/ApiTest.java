@@ -139,7 +139,7 @@ class ApiTest {
                 new ConnectOptions[0],
                 new long[0],
                 new byte[0],
-                (Service.Handler) _ -> {},
+                (Service.HandlerWithResult) _ -> null,
                 (PubSub.Subscriber) (_, _) -> true)) {
             if (type.isInstance(value)) {
                 return value;

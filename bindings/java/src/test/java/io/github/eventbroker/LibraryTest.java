@@ -235,7 +235,9 @@ class LibraryTest {
             var broker = new EventBroker(1);
             broker.create("t", 1);
             broker.create("empty", 1);
-            Service service = broker.serve("t", "g", record -> System.out.println("handled " + record.payload()));
+            Service service = broker.serve("t", "g", record -> {
+                System.out.println("handled " + record.payload());
+            });
             Threads.start(false, broker.consume("empty", "loop").iterator()::hasNext)
                     .looping();
             Threads.start(true, broker.consume("empty", "virtual").iterator()::hasNext)

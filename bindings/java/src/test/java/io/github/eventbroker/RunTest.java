@@ -32,7 +32,9 @@ class RunTest {
         Busy() throws Exception {
             broker.create("t", List.of("g"));
             broker.send("t", "a");
-            service = broker.serve("t", "g", _ -> permits.acquire());
+            service = broker.serve("t", "g", _ -> {
+                permits.acquire();
+            });
             eventually(permits::hasQueuedThreads);
         }
 

@@ -129,7 +129,9 @@ class WorkerTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void anInterruptEndsABusyLoopAndAWaitingLoop(boolean virtual) throws Exception {
-        broker.consume("t", "g").forEach(_ -> Thread.currentThread().interrupt());
+        broker.consume("t", "g").forEach(_ -> {
+            Thread.currentThread().interrupt();
+        });
         assertTrue(Thread.interrupted());
         assertRemaining("b1");
         var loop = broker.consume("t", "g").iterator();
