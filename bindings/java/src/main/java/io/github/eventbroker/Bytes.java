@@ -66,6 +66,19 @@ public final class Bytes {
         return end < 0 ? text : text.substring(0, end) + "... (" + length + " characters)";
     }
 
+    /** Returns a valid text, in which each half of a surrogate pair is written as an escape of Java's source. */
+    static String escapeHalves(String text) {
+        var valid = new StringBuilder(text.length());
+        text.codePoints().forEach(c -> {
+            if (Character.getType(c) == Character.SURROGATE) {
+                valid.append("\\u").append(Integer.toHexString(c));
+            } else {
+                valid.appendCodePoint(c);
+            }
+        });
+        return valid.toString();
+    }
+
     static byte[] encode(String argument, String text) {
         for (int i = 0; i < text.length(); i++) {
             if (Character.isSurrogate(text.charAt(i))) {

@@ -1,7 +1,5 @@
 package io.github.eventbroker;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -96,14 +94,14 @@ final class Check {
         return millis(argument, duration, LONGEST, range);
     }
 
-    /** Returns a reason that can be encoded: half of a surrogate pair becomes a question mark. */
+    /** Returns a reason that can be encoded. It refuses no text, because the record must still be settled. */
     static String reason(String reason) {
         notNull("reason", reason);
         try {
             Bytes.of(reason);
             return reason;
         } catch (IllegalArgumentException _) {
-            return new String(reason.getBytes(UTF_8), UTF_8);
+            return Bytes.escapeHalves(reason);
         }
     }
 

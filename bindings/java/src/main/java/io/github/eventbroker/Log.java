@@ -1,7 +1,5 @@
 package io.github.eventbroker;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.lang.System.Logger.Level;
 import java.util.regex.Pattern;
 
@@ -66,7 +64,7 @@ final class Log {
     /** Returns a short and valid text for any exception. */
     static String describe(Throwable thrown) {
         try {
-            return new String(SHORT_FORMAT.formatted(thrown).getBytes(UTF_8), UTF_8);
+            return Bytes.escapeHalves(SHORT_FORMAT.formatted(thrown));
         } catch (Throwable _) {
             return thrown.getClass().getName();
         }

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.eventbroker.EventBroker.Message;
 import java.lang.ref.Reference;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.logging.Level;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,6 +60,14 @@ class FileTest {
     void aPathIsNeitherMemoryNorATypo() {
         refuses("address", () -> EventBroker.at(Path.of("memory:")));
         refuses("address", () -> EventBroker.at(Path.of("$BROKER")));
+    }
+
+    @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "a name must be text")
+    void aRelativePathKeepsBytesThatAreNoText() {
+        Path file = Path.of(URI.create(path.toUri() + "%FF"));
+        EventBroker.at(Path.of("").toAbsolutePath().relativize(file)).close();
+        assertTrue(Files.exists(file));
     }
 
     @Test

@@ -269,7 +269,7 @@ class WorkerTest {
                     record.retryBecause("\uD83D\uDE00 \uD83D");
                 }));
         assertEquals(
-                List.of("\uD83D\uDE00 ?", "java.lang.ArithmeticException: ?"),
+                List.of("\uD83D\uDE00 \\ud83d", "java.lang.ArithmeticException: \\ude00"),
                 broker.failures("t", "g").stream()
                         .map(EventBroker.Failure::reason)
                         .toList());
