@@ -129,6 +129,7 @@ bindings/java/src/main/java/io/github/eventbroker/EventBroker.java:
   - {what: seek offset has 32 bits, at: 'c.eventSeek(topic, group, partition, «offset»', to: (int) offset}
   - {what: the start oldest is a time, at: '(«Abi.EVENT_START_OLDEST»)', to: '1', test: HistoryTest#theOldestStartIncludesTheEarliestTime}
   - {what: peek drops group, at: 'c.eventPeek(topic, «group»', to: '""'}
+  - {what: at alters the bytes of a relative path, at: '«absolute.endsWith(text)»', to: 'true', test: FileTest#aRelativePathKeepsBytesThatAreNoText}
   - {what: backup writes another file, at: 'c.eventBackup(«Check.path("path", path)»)', to: «» + "2", on: java-file}
   - {what: close drops log, at: 'BrokerLog.close(c, «Call::eventClose»)', to: 'call -> call.nextLog(0, 0) + call.eventClose()'}
   - {what: open starts the log of no broker, at: 'BrokerLog.start(«broker.handle.number»)', to: 0L, test: BrokerLogTest#closeReturnsAfterItsEntryAndTheThread}

@@ -205,7 +205,8 @@ class WorkerTest {
 
     @Test
     void anInterruptThatAHandlerLeavesFailsNoOtherAttempt() throws Exception {
-        var options = new ServeOptions().maxAttempts(3).backoff(Duration.ofMillis(1)).onError((record, _) -> see(record));
+        var options =
+                new ServeOptions().maxAttempts(3).backoff(Duration.ofMillis(1)).onError((record, _) -> see(record));
         Service service = broker.serve("t", "g", options, record -> {
             Wait.checkInterrupt();
             Thread.currentThread().interrupt();
