@@ -382,8 +382,14 @@ bindings/python/src/eventbroker/_calls/awaitable.py:
 
 bindings/python/src/eventbroker/_calls/result.py:
   - {what: causes lose the text of an exception, at: 'if «message» else', to: 'False'}
-  - {what: a handler that returns True gets a warning, at: '«result is False»', to: 'isinstance(result, bool)',
-     test: tests/test_result.py::test_a_returned_failure_is_acknowledged_with_one_warning}
+
+bindings/python/src/eventbroker/_calls/outcome.py:
+  - {what: a handler that returns True fails, at: 'if «not value»:', to: 'True',
+     test: tests/test_result.py::test_any_other_result_acknowledges}
+  - {what: a handler that returns -1 succeeds, at: '«value == -1»', to: 'False',
+     test: tests/test_result.py::test_a_returned_failure_fails_the_attempt}
+  - {what: a settled record fails by its result, at: '«hasattr(self._record, "_is_gone")»', to: 'False',
+     test: tests/test_result.py::test_a_settled_or_revoked_record_has_no_failure}
 
 bindings/python/src/eventbroker/_native/ffi.py:
   - {what: invalid_argument is another error, at: 'INVALID_ARGUMENT: «ValueError»', to: TypeError}
