@@ -91,12 +91,11 @@ static int get_partition(PyObject *object, int64_t *partition) {
 /* Reads the payload, and the options except the timeout, each of which may be NULL. */
 int get_record(PyObject *self, PyObject *payload, PyObject *const *given, Record *record) {
     record->id = (Text){"", 0};
-    record->replace = given[LATEST] == Py_True ? EB_EVENT_LATEST : given[REPLACE] == Py_True;
+    record->latest = given[LATEST] == Py_True ? EB_EVENT_LATEST : 0;
     return get_payload(self, payload, &record->payload) && get_attributes(self, given, &record->attributes) &&
            get_partition(given[PARTITION], &record->partition) && get_due(given[DELAY], MAX_DELAY, &record->delay) &&
            get_due(given[NOT_BEFORE], MAX_TIME, &record->not_before) &&
            (is_absent(given[ID]) || get_text(given[ID], &record->id)) &&
-           (given[REPLACE] == NULL || PyBool_Check(given[REPLACE])) &&
            (given[LATEST] == NULL || PyBool_Check(given[LATEST]));
 }
 
@@ -133,7 +132,7 @@ int add_record(Records *records, PyObject *self, const Record *record) {
     if (record->payload.size > (limit ? limit : EB_EVENT_MAX_PAYLOAD) || record->id.size > EB_EVENT_MAX_ID)
         return 0;
     const Frame *frame = &record->attributes;
-    const int64_t end[] = {record->delay, record->not_before, record->replace};
+    const int64_t end[] = {record->delay, record->not_before, record->latest};
     const size_t options = records->has_options ? sizeof(int64_t) + pad(record->id.size) + sizeof end : 0;
     const size_t attributes = frame->size ? frame->size : sizeof no_attributes;
     char *at = extend(records, 2 * sizeof(int64_t) + pad(record->payload.size) + attributes + options);

@@ -2,7 +2,7 @@
 #include "accel.h"
 
 static const char *const option_names[] = {"key",        "headers", "time",    "partition", "timeout", "delay",
-                                           "not_before", "id",      "replace", "latest",    "json"};
+                                           "not_before", "id",      "latest",    "json"};
 
 enum { JSON = OPTIONS }; /* stands for the payload, so it is no option of a record */
 
@@ -22,7 +22,7 @@ static int get_send(PyObject *self, PyObject *topic, PyObject *payload, PyObject
     send->frame = (Records){.has_options = 1};
     return (topic == NULL || get_text(topic, &send->topic)) && (given[TIMEOUT] == NULL || is_timeout(given[TIMEOUT])) &&
            get_record(self, payload, given, &send->record) &&
-           ((record->id.size == 0 && !record->replace) || add_record(&send->frame, self, record));
+           ((record->id.size == 0 && !record->latest) || add_record(&send->frame, self, record));
 }
 
 static void free_send(Send *send) {

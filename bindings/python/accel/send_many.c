@@ -14,14 +14,12 @@ static int get_options(PyObject *item, const RecordClass *kind, PyObject **given
         given[i] = PyTuple_GetItem(item, 1 + i);
     PyObject *options = PyObject_GetAttr(item, kind->name);
     const int is_default = options == kind->defaults;
-    const Py_ssize_t size = !is_default && options != NULL && PyTuple_CheckExact(options) ? PyTuple_Size(options) : 0;
-    const int found = size == 4 || size == 5;
+    const int found = !is_default && options != NULL && PyTuple_CheckExact(options) && PyTuple_Size(options) == 4;
     if (found) {
         given[ID] = PyTuple_GetItem(options, 0);
         given[DELAY] = PyTuple_GetItem(options, 1);
         given[NOT_BEFORE] = PyTuple_GetItem(options, 2);
-        given[REPLACE] = PyTuple_GetItem(options, 3);
-        given[LATEST] = size == 5 ? PyTuple_GetItem(options, 4) : NULL;
+        given[LATEST] = PyTuple_GetItem(options, 3);
     } else if (options == NULL) {
         PyErr_Clear();
     }
@@ -39,7 +37,7 @@ static int add_item(Records *records, PyObject *self, PyObject *item, const Reco
     if ((is_record && !get_options(item, kind, given)) ||
         !get_record(self, is_record ? PyTuple_GetItem(item, 0) : item, given, &record))
         return REFUSED;
-    if (!records->has_options && (record.id.size || record.delay || record.not_before || record.replace))
+    if (!records->has_options && (record.id.size || record.delay || record.not_before || record.latest))
         return NEEDS_OPTIONS;
     return add_record(records, self, &record) ? ADDED : REFUSED;
 }

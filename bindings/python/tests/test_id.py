@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import copy
 import pickle
+from functools import partial
 from typing import Any
 
 import pytest
@@ -51,7 +52,7 @@ def test_sends_that_wait_get_their_receipts() -> None:
 
 @pytest.mark.parametrize("latest", [False, True])
 def test_a_producer_record_keeps_its_options(latest: bool) -> None:
-    record = ProducerRecord("x", "k", id="a", delay=1, not_before=2, replace=True, latest=latest)
+    record = ProducerRecord("x", "k", id="a", delay=1, not_before=2, latest=latest)
     assert [*record] == ["x", "k", None, None, None]
     for twin in (
         copy.deepcopy(record),
@@ -61,7 +62,7 @@ def test_a_producer_record_keeps_its_options(latest: bool) -> None:
         record._replace(key="other", id="b")._replace(key="k")._replace(id="a"),
         record._replace(latest=not latest)._replace(latest=latest),
     ):
-        assert (twin.id, twin.delay, twin.not_before, twin.replace) == ("a", 1, 2, True)
+        assert (twin.id, twin.delay, twin.not_before) == ("a", 1, 2)
         assert twin.latest is latest
         assert {twin} == {record}
     assert record != record._replace(latest=not latest)
@@ -71,24 +72,36 @@ def test_a_producer_record_keeps_its_options(latest: bool) -> None:
         record.other = 1
 
 
-def test_a_pickled_record_without_latest_can_be_sent(broker: EventBroker) -> None:
-    old = pickle.loads(  # with the state that the release b75652c3 writes
-        b"ceventbroker\nProducerRecord\n(Vx\nNNNI0\ntR}V_options\n(Va\nI60\nNI01\ntsb."
-    )
-    assert old == ProducerRecord("x", partition=0, id="a", delay=60, replace=True)
+@pytest.mark.parametrize(
+    "state",
+    [
+        b"V_options\n(Va\nI60\nNI01\nts",  # replace
+        b"V_options\n(Va\nI60\nNI01\ntsVlatest\nI00\ns",  # after latest was read
+        b"V_options\n(Va\nI60\nNI00\nI01\nts",  # latest
+    ],
+)
+def test_replace_in_an_old_pickle_is_latest(broker: EventBroker, state: bytes) -> None:
+    old = pickle.loads(b"ceventbroker\nProducerRecord\n(Vx\nNNNI0\ntR}" + state + b"b.")
+    assert (old, old.latest) == (ProducerRecord("x", partition=0, id="a", delay=60, latest=True), True)
     broker.send("t", "published", id="a", partition=0)
-    assert broker.send_many("t", [old])[0].duplicate
-    assert broker.send_many("t", [old._replace(latest=True)]) == [(0, DELAYED)]
+    assert broker.send_many("t", [old]) == [(0, DELAYED)]
+
+
+def test_replace_is_refused(broker: EventBroker) -> None:
+    options: Any = {"id": "a", "delay": 60, "replace": True}
+    for send in (partial(broker.send, "t"), broker.topic("t").send, ProducerRecord):
+        with pytest.raises(TypeError, match="unexpected keyword argument 'replace'"):
+            send("x", **options)
 
 
 def test_a_producer_record_without_options_is_a_plain_tuple() -> None:
     record = ProducerRecord("x", "k")
-    assert (record.id, record.delay, record.not_before, record.replace) == (None, None, None, False)
+    assert (record.id, record.delay, record.not_before, record.latest) == (None, None, None, False)
     assert {record} == {("x", "k", None, None, None)}
     assert (*record._asdict(),) == record._fields
 
 
-@pytest.mark.parametrize("name", ["id", "delay", "not_before", "replace", "latest"])
+@pytest.mark.parametrize("name", ["id", "delay", "not_before", "latest"])
 def test_a_subclass_keeps_its_attribute(broker: EventBroker, name: str) -> None:
     class Order(ProducerRecord[str]):
         pass
@@ -99,11 +112,11 @@ def test_a_subclass_keeps_its_attribute(broker: EventBroker, name: str) -> None:
     assert broker.send_many("t", [order, order]) == [(0, 0), (0, 1)]
 
 
-@pytest.mark.parametrize("given", [{}, {"id": "a", "replace": False}])
+@pytest.mark.parametrize("given", [{}, {"id": "a"}])
 def test_an_override_of_asend_needs_no_later_option(given: dict[str, Any]) -> None:
     class Traced(EventBroker):
         async def asend(self, topic: str, payload: str, **options: Any) -> Position:  # type: ignore[override]
-            assert {"id", "replace", "latest"} & {*options} == {*given}
+            assert {"id", "latest"} & {*options} == {*given}
             return await super().asend(topic, payload, **options)
 
     with Traced(1) as broker:
@@ -126,12 +139,8 @@ WRONG: list[tuple[dict[str, Any], type[Exception], str, str]] = [
     ({"id": "\ud83d"}, ValueError, "id", "has a lone surrogate"),
     ({"id": "é" * 129}, ValueError, "id", ""),
     ({"id": "a", "delay": "1"}, TypeError, "delay", "must be float or timedelta, not str"),
-    ({"id": "a", "delay": 1, "replace": 1}, TypeError, "replace", "must be bool, not int"),
-    ({"replace": True}, ValueError, "replace", ""),
-    ({"replace": 0}, TypeError, "replace", "must be bool, not int"),
-    ({"replace": None}, ValueError, "replace", "is null"),
+    ({"latest": None}, ValueError, "latest", "is null"),
     ({"id": "a", "delay": 1, "latest": 1}, TypeError, "latest", "must be bool, not int"),
-    ({"id": "a", "delay": 1, "latest": True, "replace": 1}, TypeError, "replace", "must be bool"),
     ({"latest": True}, ValueError, "latest", ""),
     ({"latest": 0}, TypeError, "latest", "must be bool, not int"),
 ]

@@ -77,7 +77,7 @@ def send(broker: EventBroker) -> None:
 
 def send_with_id(broker: EventBroker) -> None:
     for _ in range(2):
-        broker.send("t", "x" * 500, id="a" * 200, delay=60, replace=True)
+        broker.send("t", "x" * 500, id="a" * 200, delay=60, latest=True)
         broker.send_many("t", [ProducerRecord("x" * 500, id="a" * 200)])
     assert broker.delayed("t")[0].record.id
     assert broker.cancel("t", "a" * 200)

@@ -75,7 +75,7 @@ def test_an_executor_gets_all_options(path: Path) -> None:
     async def send(broker: EventBroker) -> None:
         await broker.asend("t", "a", key="k", headers={"h": "v"}, time=7, partition=63)
         await broker.asend("t", "b", delay=3600, id="i")
-        await broker.asend("t", "c", not_before=4e9, id="i", replace=True)
+        await broker.asend("t", "c", not_before=4e9, id="i", latest=True)
         await broker.asend("t", "d", not_before=5e9, id="j")
         await broker.asend("t", "e", not_before=5e9, id="j", latest=True)
 

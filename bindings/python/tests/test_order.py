@@ -138,8 +138,8 @@ def check_replace_and_cancel(open_broker: Open) -> None:
             broker.asend("t", "second", id=id, delay=DAY),
             broker.asend("t", "a duplicate", id=id, delay=DAY),
             broker.acancel(id=id, topic="t"),
-            broker.asend("t", "third", id=id, delay=DAY, replace=True),
-            broker.asend("t", "last", id=id, not_before=4e9, replace=True),
+            broker.asend("t", "third", id=id, delay=DAY, latest=True),
+            broker.asend("t", "last", id=id, not_before=4e9, latest=True),
         ]
 
     with open_broker(100) as broker:
@@ -179,7 +179,7 @@ def check_latest_forget_and_end_delay(open_broker: Open) -> None:
 
 
 def check_a_failure_stays_with_its_send(open_broker: Open) -> None:
-    wrong: dict[int, Any] = {3: {"partition": 9}, 4: {"id": "x" * 257}, 11: {"replace": True}}
+    wrong: dict[int, Any] = {3: {"partition": 9}, 4: {"id": "x" * 257}, 11: {"latest": True}}
     with open_broker(20) as broker:
         broker.create("t", 1)
         results = begin_all(broker.asend("t", str(i), **wrong.get(i, {})) for i in range(30))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pickle
 import pkgutil
+import re
 import traceback
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -38,6 +39,9 @@ def test_values_of_a_release_load(release: str) -> None:
     assert samples
     for name, shown, attributes, data in samples:
         value = pickle.loads(data)
+        if "replace" in attributes:  # that option of ProducerRecord loads as latest
+            attributes.setdefault("latest", attributes.pop("replace"))
+            shown = re.sub(r"replace=(?:'replace', latest=)?", "latest=", shown)  # noqa: PLW2901
         kind = type(value)
         if attributes.get("duplicate") == "True":  # its class is private
             [kind] = kind.__bases__

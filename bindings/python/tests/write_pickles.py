@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 
 # The attributes that are not fields.
 PROPERTIES = ("key", "headers", "time", "args", "cause")
-PROPERTIES_OF_IDS = ("id", "delay", "not_before", "replace", "latest", "duplicate")
+PROPERTIES_OF_IDS = ("id", "delay", "not_before", "latest", "duplicate")
 
 
 def make_plain_values() -> Iterator[object]:

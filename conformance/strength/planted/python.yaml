@@ -41,13 +41,10 @@ bindings/python/src/eventbroker/_event/everyday.py:
   - {what: send with an id never waits, at: 'latest).send(«timeout»)', to: 0 if id else «»}
   - {what: async send with an id never waits, at: 'latest).asend(«timeout»)', to: 0 if id else «», on: python-async}
   - {what: send with a key and no partition never waits, at: 'latest).send(«timeout»)', to: 0 if key and partition is None else «»}
-  - {what: send ignores replace without an id, at: 'id is None and «replace is False»', to: 'True'}
   - {what: send ignores latest without an id, at: 'and «latest is False»', to: 'True', test: tests/test_id.py::test_a_wrong_option_publishes_nothing}
-  - {what: async send drops id, after: 'sent := self', at: '«id», replace', to: None, on: python-async}
-  - {what: async send drops replace, after: 'sent := self', at: '«replace»', to: 'False', on: python-async}
-  - {what: async send to a file drops id, at: '«id», replace, latest).asend', to: None,
-     test: tests/test_no_wait.py::test_an_executor_gets_all_options}
-  - {what: async send to a file drops replace, at: '«replace», latest).asend', to: 'False',
+  - {what: async send drops id, after: 'sent := self', at: '«id», latest', to: None, on: python-async}
+  - {what: async send drops latest, after: 'sent := self', at: '«latest»', to: 'False', on: python-async}
+  - {what: async send to a file drops id, at: '«id», latest).asend', to: None,
      test: tests/test_no_wait.py::test_an_executor_gets_all_options}
   - {what: async send to a file drops latest, at: '«latest»).asend', to: 'False',
      test: tests/test_no_wait.py::test_an_executor_gets_all_options}
@@ -210,7 +207,7 @@ bindings/python/src/eventbroker/_event/send_id.py:
   - {what: send_many with an id in a file never waits, at: 'self.count, «milliseconds»', to: '0', on: python-file}
   - {what: pair of latest and headers drops headers, at: 'binary, key, «headers», at)', to: None if latest else «»}
   - {what: pair of latest and key drops key, at: 'binary, «key», headers', to: None if latest else «»}
-  - {what: pair of replace and partition drops partition, at: 'encode_partition(«partition»)', to: None if replace else «»}
+  - {what: pair of latest and partition drops partition, at: 'encode_partition(«partition»)', to: None if latest else «»}
   - {what: written time 0 is missing beside an id, at: 'headers, «at»)', to: «» or None}
   - {what: send with an id cuts the id, at: '«encode("id", id)»', to: '«»[:8]'}
 
@@ -226,9 +223,9 @@ bindings/python/src/eventbroker/_event/topic.py:
   - {what: send by handle drops not_before, after: 'record = (self._name,', at: '«not_before»', to: None, on: python-handles}
   - {what: send by handle drops timeout, at: 'latest).send(«timeout»)', to: '0', on: python-handles}
   - {what: send by handle drops id, at: '(record, «id»', to: None, on: python-handles}
-  - {what: send by handle drops replace, at: 'id, «replace», latest).send', to: 'False', on: python-handles}
+  - {what: send by handle drops latest, at: 'id, «latest»).send', to: 'False', on: python-handles}
   - {what: async send by handle drops id, at: 'id=«id»', to: None, on: python-async-handles}
-  - {what: async send by handle drops replace, at: 'replace=«replace»', to: 'False', on: python-async-handles}
+  - {what: async send by handle drops latest, at: 'latest=«latest»', to: 'False', on: python-async-handles}
   - {what: async send by handle drops key, at: 'key=«key»', to: None, on: python-async-handles}
   - {what: async send by handle drops headers, at: 'headers=«headers»', to: None, on: python-async-handles}
   - {what: async send by handle drops time, at: 'time=«time»', to: None, on: python-async-handles}
@@ -585,16 +582,16 @@ bindings/python/accel/record.c:
   - {what: fast send partition is 0 by default, at: '*partition = «-1»', to: '0', on: python-c}
   - {what: fast send rounds not_before down, at: '+= «(double)*milliseconds / 1000 < seconds»', to: '0', test: tests/test_send.py::test_a_due_time_is_rounded_up}
   - {what: fast send drops id, at: '«is_absent(given[ID])»', to: '1', on: python-c}
-  - {what: fast send drops replace, at: '«given[REPLACE] == Py_True»', to: '0', on: python-c}
+  - {what: fast send drops latest, at: '«given[LATEST] == Py_True»', to: '0', on: python-c}
   - {what: fast send with an id delay is too short, at: '{«record->delay»', to: '(«» + 999) / 1000', on: python-c}
-  - {what: fast send with an id not_before is too early, at: '«record->not_before», record->replace', to: '(«» + 999) / 1000', on: python-c}
+  - {what: fast send with an id not_before is too early, at: '«record->not_before», record->latest', to: '(«» + 999) / 1000', on: python-c}
 
 bindings/python/accel/send.c:
   - {what: fast send delay is too short, after: 'eb_event_send_later(', at: '«record->delay»', to: '(«» + 999) / 1000', on: python-c}
   - {what: fast send not_before is too early, after: 'eb_event_send_later(', at: '«record->not_before»', to: '(«» + 999) / 1000', on: python-c}
   - {what: fast send by handle delay is too short, after: 'topic_send_later(', at: '«record->delay»', to: '(«» + 999) / 1000', on: python-c-handles}
   - {what: fast send by handle not_before is too early, after: 'topic_send_later(', at: '«record->not_before»', to: '(«» + 999) / 1000', on: python-c-handles}
-  - {what: fast send ignores replace without an id, at: '«!record->replace»', to: '1', on: python-c}
+  - {what: fast send ignores latest without an id, at: '«!record->latest»', to: '1', on: python-c}
   - {what: fast send loses partition, at: 'PyLong_FromLongLong(«receipt->partition»)', to: '0', on: python-c}
   - {what: fast send loses offset, at: 'PyLong_FromLongLong(«receipt->offset»)', to: '0', on: python-c}
   - {what: fast send with an id loses duplicate, at: '«receipt->duplicate» ? 2', to: '0', on: python-c}
@@ -611,11 +608,11 @@ bindings/python/accel/send_many.c:
   - {what: fast send_many drops id, at: '«PyTuple_GetItem(options, 0)»', to: 'NULL', on: python-c}
   - {what: fast send_many drops delay, at: '«PyTuple_GetItem(options, 1)»', to: 'NULL', on: python-c}
   - {what: fast send_many drops not_before, at: '«PyTuple_GetItem(options, 2)»', to: 'NULL', on: python-c}
-  - {what: fast send_many drops replace, at: '«PyTuple_GetItem(options, 3)»', to: 'NULL', on: python-c}
+  - {what: fast send_many drops latest, at: '«PyTuple_GetItem(options, 3)»', to: 'NULL', on: python-c}
   - {what: fast send_many overlooks an id, at: '(«record.id.size» ||', to: '0', on: python-c}
   - {what: fast send_many overlooks a delay, at: '«record.delay» ||', to: '0', on: python-c}
   - {what: fast send_many overlooks not_before, at: '«record.not_before» ||', to: '0', on: python-c}
-  - {what: fast send_many overlooks replace, at: '|| «record.replace»', to: '0', test: tests/test_id.py::test_a_wrong_option_publishes_nothing}
+  - {what: fast send_many overlooks latest, at: '|| «record.latest»', to: '0', test: tests/test_id.py::test_a_wrong_option_publishes_nothing}
   - {what: fast send_many repeats the first position, at: 'has_options, «i»)', to: '0', on: python-c}
 
 bindings/python/accel/event.c:

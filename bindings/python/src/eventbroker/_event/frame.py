@@ -6,7 +6,7 @@ from struct import Struct
 
 pack_head = Struct("<2q").pack  # a partition and a payload's length, or a time and a key's length
 pack_length = Struct("<q").pack
-pack_end = Struct("<3q").pack  # of a full record, after its id: delay, not_before and replace
+pack_end = Struct("<3q").pack  # of a full record, after its id: delay, not_before and latest
 PADDING = [bytes(-length % 8) for length in range(8)]
 NO_ID = pack_length(0)
 NO_OPTIONS_FRAME = NO_ID + pack_end(0, 0, 0)

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
     from typing_extensions import Self
 
-_DEFAULTS = {"id": None, "delay": None, "not_before": None, "replace": False, "latest": False}
+_DEFAULTS = {"id": None, "delay": None, "not_before": None, "latest": False}
 NO_OPTIONS: tuple[Any, ...] = (None, None, None, False)
 _new_tuple: Any = tuple.__new__
 
@@ -38,8 +38,8 @@ class ProducerRecord(_Fields[Payload]):
     >>> ProducerRecord("paid", key="order 7", headers={"currency": "EUR"}).key
     'order 7'
 
-    id, delay, not_before, replace and latest are not fields of the tuple, so unpacking leaves them
-    out. Comparisons, copies, _replace and _asdict include them.
+    id, delay, not_before and latest are not fields of the tuple, so unpacking leaves them out.
+    Comparisons, copies, _replace and _asdict include them.
 
     >>> ProducerRecord("remind", id="order 7", delay=60)._replace(delay=90).id
     'order 7'
@@ -51,9 +51,7 @@ class ProducerRecord(_Fields[Payload]):
     '{"total":12}'
     """
 
-    # In the order of _DEFAULTS. latest is left out if it is False, because the pickles of earlier
-    # releases lack it. The accelerator reads them.
-    _options = NO_OPTIONS
+    _options = NO_OPTIONS  # in the order of _DEFAULTS; the accelerator reads them
     _is_json = False  # whether the payload is a str from the argument json
 
     def __new__(
@@ -68,7 +66,6 @@ class ProducerRecord(_Fields[Payload]):
         id: str | None = None,
         delay: Duration | None = None,
         not_before: Time | None = None,
-        replace: bool = False,
         latest: bool = False,
     ) -> Self:
         """Return a record. json is encoded at once; send_many checks the other arguments."""
@@ -85,11 +82,10 @@ class ProducerRecord(_Fields[Payload]):
             id is not None
             or delay is not None
             or not_before is not None
-            or replace is not False
             or latest is not False
         ):
             due = (unwrap_duration(delay), unwrap_time("not_before", not_before))
-            record.__dict__["_options"] = _pack_options(id, *due, replace, latest)
+            record.__dict__["_options"] = (id, *due, latest)
         return record
 
     def json(self) -> Any:
@@ -113,25 +109,20 @@ class ProducerRecord(_Fields[Payload]):
         return self._options[2]  # type: ignore[no-any-return]
 
     @cached_property
-    def replace(self) -> bool:
-        """Whether the record replaces the delayed record with its id."""
-        return self._options[3]  # type: ignore[no-any-return]
-
-    @cached_property
     def latest(self) -> bool:
-        """Whether the record is like one with replace, but never a duplicate."""
-        return self._get_options().get("latest", False)  # type: ignore[no-any-return]
+        """Whether the record replaces the delayed record with its id, and is never a duplicate."""
+        return self._options[3]  # type: ignore[no-any-return]
 
     def _get_options(self) -> dict[str, Any]:
         """Return the options that differ from their defaults."""
-        options = zip(_DEFAULTS, self._options, strict=False)
+        options = zip(_DEFAULTS, self._options, strict=True)
         return {name: value for name, value in options if value is not _DEFAULTS[name]}
 
     def _asdict(self) -> dict[str, Any]:
         return super()._asdict() | self._get_options()
 
     def _replace(self, **changes: Any) -> Self:
-        options = tuple(map(changes.pop, _DEFAULTS, (*self._options, False)))
+        options = tuple(map(changes.pop, _DEFAULTS, self._options))
         is_json = "json" in changes or (self._is_json and "payload" not in changes)
         if "json" in changes:
             payload = changes.get("payload", ...)
@@ -140,10 +131,21 @@ class ProducerRecord(_Fields[Payload]):
         if is_json:
             changed.__dict__["_is_json"] = True
         if any(map(is_not, options, _DEFAULTS.values())):
-            changed.__dict__["_options"] = _pack_options(*options)
+            changed.__dict__["_options"] = options
         return changed
 
     __replace__ = _replace  # for copy.replace
+
+    def __setstate__(self, state: dict[str, Any]) -> None:
+        """Load a pickle. Up to 0.6.0, the options had replace, and then latest unless it was False.
+
+        replace becomes latest, which also sends the record if the earlier one is published.
+        """
+        self.__dict__.update(state)
+        if options := state.get("_options"):
+            self.__dict__["_options"] = (*options[:3], options[-1])
+            if state.get("latest") is False:  # cached, and perhaps outdated now
+                del self.__dict__["latest"]
 
     def __eq__(self, other: object) -> bool:
         equal = super().__eq__(other)
@@ -162,10 +164,6 @@ class ProducerRecord(_Fields[Payload]):
     def __repr__(self) -> str:
         options = "".join(f", {name}={value!r}" for name, value in self._get_options().items())
         return f"{format_record(self)[:-1]}{options})"
-
-
-def _pack_options(*options: object) -> tuple[object, ...]:
-    return options[:-1] if options[-1] is False else options
 
 
 ProducerRecords: TypeAlias = "Iterable[Payload | ProducerRecord[Payload]]"

@@ -46,7 +46,7 @@ class _ReceiptSending(Sending[_T]):
 
 
 class IdBatchSending(_ReceiptSending[list[Position]]):
-    """A call of send_many in which a record has an id, a delay, replace or latest."""
+    """A call of send_many in which a record has an id, a delay or latest."""
 
     _returns_list = True
 
@@ -67,7 +67,7 @@ class IdBatchSending(_ReceiptSending[list[Position]]):
 
 
 class IdSending(_ReceiptSending[Position]):
-    """A call of send with id, replace or latest."""
+    """A call of send with id or latest."""
 
     def __init__(
         self,
@@ -82,7 +82,6 @@ class IdSending(_ReceiptSending[Position]):
         delay: Duration | None,
         not_before: Time | None,
         id: str | None,
-        replace: bool,
         latest: bool,
     ) -> None:
         """Publish nothing yet."""
@@ -90,13 +89,13 @@ class IdSending(_ReceiptSending[Position]):
         number = encode_partition(partition)
         data = encode_payload(payload, binary)
         attributes = encode_attributes(binary, key, headers, at)
-        tail = attributes + encode_options(id, delay, not_before, replace, latest)
+        tail = attributes + encode_options(id, delay, not_before, latest)
         frame = b"".join((pack_head(number, len(data)), data, PADDING[len(data) % 8], tail))
         super().__init__(broker, t, frame, 1)
-        self._choice = None if replace or latest else (number, attributes)
+        self._choice = None if latest else (number, attributes)
 
     def partition_key(self) -> object:
-        """Return None for replace and latest, because the old record may have another key."""
+        """Return None for latest, because the old record may have another key."""
         return self._choice and read_partition_key(*self._choice)
 
     def _try(self, broker: int) -> int:
@@ -113,12 +112,10 @@ def encode_options(
     id: str | None,
     delay: Duration | None,
     not_before: Time | None,
-    replace: bool,
-    latest: bool = False,
+    latest: bool,
 ) -> bytes:
     """Return the fields of a record that follow its headers."""
     text = b"" if id is None else encode("id", id)
     due = encode_due(delay, not_before)
-    replaces = check_bool("replace", replace)
-    end = pack_end(*due, EVENT_LATEST if check_bool("latest", latest) else replaces)
+    end = pack_end(*due, EVENT_LATEST if check_bool("latest", latest) else 0)
     return pack_length(len(text)) + text + PADDING[len(text) % 8] + end

@@ -177,7 +177,6 @@ class Topic(Child[Payload], DeprecatedTopic[Payload]):
         delay: Duration | None = None,
         not_before: Time | None = None,
         id: str | None = None,
-        replace: bool = False,
         latest: bool = False,
     ) -> Position:
         """Publish a record with a key, headers and a time, and return its position.
@@ -190,9 +189,9 @@ class Topic(Child[Payload], DeprecatedTopic[Payload]):
             payload = write_json(payload, json, self._binary)
         record = (self._name, payload, key, headers, time, partition, delay, not_before)
         broker = self._broker
-        if sent := try_send(broker, record, timeout, id, replace, latest, NO_WAIT):
+        if sent := try_send(broker, record, timeout, id, latest, NO_WAIT):
             return sent
-        return broker._sending(record, id, replace, latest).send(timeout)
+        return broker._sending(record, id, latest).send(timeout)
 
     async def asend(
         self,
@@ -207,7 +206,6 @@ class Topic(Child[Payload], DeprecatedTopic[Payload]):
         delay: Duration | None = None,
         not_before: Time | None = None,
         id: str | None = None,
-        replace: bool = False,
         latest: bool = False,
     ) -> Position:
         """Do the same as send for asyncio. See EventBroker.asend."""
@@ -216,9 +214,9 @@ class Topic(Child[Payload], DeprecatedTopic[Payload]):
         if json is not ...:
             payload = write_json(payload, json, self._binary)
         asend: Callable[..., Awaitable[Position]] = self._broker.asend
-        if id is not None or replace is not False:  # an override in a subclass may lack them
-            asend = partial(asend, id=id, replace=replace)
-        if latest is not False:  # it may have those, and lack this
+        if id is not None:  # an override in a subclass may lack it
+            asend = partial(asend, id=id)
+        if latest is not False:  # it may have id, and lack this
             asend = partial(asend, latest=latest)
         return await asend(
             self._name,
