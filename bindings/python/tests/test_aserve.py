@@ -107,7 +107,7 @@ def test_as_many_handlers_run_as_there_are_workers(broker: EventBroker, is_eager
             running.remove(record)
 
         service = await broker.aserve("t", "g", handle, workers=5)
-        assert await service.drain() == []
+        await service.drain()
         assert (max(counts), len({*tasks})) == (5, 16)  # and each has a task of its own
 
     run(main())

@@ -25,6 +25,15 @@ with events.consume("t", "h") as records:
 service.wait_idle(60)
 print(record.payload, late[0].payload, changes, service.drain())
 
+from concurrent.futures import Future
+def fail_later(record):
+    future = Future()
+    threading.Thread(target=future.set_exception, args=[ValueError("late")]).start()
+    return future
+events.create("v", 1); events.publish("v", 0, "x")
+events.serve("v", "g", fail_later, on_error=lambda record, error: record.reject(str(error))).drain()
+assert [failure.reason for failure in events.failures("v", "g")] == ["late"]
+
 def take_over():
     with events.consume("u", "i", member="a", timeout=0) as records: print(list(records))
 events.create("u", 1); events.publish("u", 0, "x")

@@ -124,8 +124,8 @@ class Steps:
     async def late_records(self, name: str, limit: int) -> Any:
         return await self._wait(name, "stop", limit)
 
-    async def drain(self, name: str, limit: int | None) -> list[Any]:
-        return [[r.partition, r.offset] for r in await self._wait(name, "drain", limit)]
+    async def drain(self, name: str, limit: int | None) -> Any:
+        return await self._wait(name, "drain", limit)
 
     async def service_idle(self, name: str, limit: int | None) -> str | None:
         try:

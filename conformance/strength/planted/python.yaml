@@ -472,8 +472,8 @@ bindings/python/src/eventbroker/_service/base_service.py:
 bindings/python/src/eventbroker/_service/service.py:
   - {what: stop drops limit, at: '_wait(EVENT_UNTIL_STOPPED, «timeout»,', to: None}
   - {what: stop drains, at: '_wait(«EVENT_UNTIL_STOPPED»,', to: EVENT_UNTIL_DRAINED}
-  - {what: drain drops limit, at: '«timeout», at_once=False) def close', to: None}
-  - {what: drain only stops, at: 'return self._wait(«EVENT_UNTIL_DRAINED»', to: EVENT_UNTIL_STOPPED}
+  - {what: drain drops limit, at: '«timeout», at_once=in_handler)', to: None}
+  - {what: drain only stops, at: 'self._wait(«EVENT_UNTIL_DRAINED»', to: EVENT_UNTIL_STOPPED}
   - {what: service_wait drops limit, at: '_wait(EVENT_UNTIL_ENDED, «timeout»', to: '0'}
   - {what: service_idle drops limit, at: '_wait(EVENT_UNTIL_IDLE, «timeout»', to: '0'}
   - {what: service_idle has a short limit by default, after: 'def wait_idle(', at: '«10.0»', to: '0.01', test: tests/test_timeouts.py::test_service}

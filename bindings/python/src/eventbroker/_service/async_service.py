@@ -13,6 +13,7 @@ from eventbroker._native.constants import (
     EVENT_UNTIL_IDLE,
     EVENT_UNTIL_STOPPED,
 )
+from eventbroker._native.error import TimedOutError
 from eventbroker._native.lazy import asyncio
 from eventbroker._values.argument import Duration, check_timeout
 from eventbroker._values.payload import Payload
@@ -73,9 +74,13 @@ class AsyncService(TaskService[Payload]):
         """
         return await self._wait(EVENT_UNTIL_STOPPED, timeout)
 
-    async def drain(self, timeout: Duration | None = None) -> list[HeldRecord[Payload]]:
+    async def drain(self, timeout: Duration | None = None) -> None:
         """Wait until the group has settled every record, and then stop. See Service.drain."""
-        return await self._wait(EVENT_UNTIL_DRAINED, timeout)
+        try:
+            await self._wait(EVENT_UNTIL_DRAINED, timeout)
+        except TimedOutError:
+            await self.stop(timeout)  # it has stopped, but its tasks must end before their loop
+            raise
 
     async def aclose(self) -> None:
         """Stop without a time limit."""
