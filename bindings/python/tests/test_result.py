@@ -198,7 +198,7 @@ FAILURES: list[tuple[Callable[[], object], str]] = [
     (lambda: ("row", finished(result=False)), FALSE),
     (lambda: [asyncio.sleep(0), fail()], "ValueError: late"),
     (lambda: {"a": fail_in_future()}, "ValueError: late"),
-    (lambda: {"a": fail_in_future()}.values(), "ValueError: late"),
+    ({"a": fail_in_future()}.values, "ValueError: late"),
     (lambda: {fail_in_future(): "a"}, "ValueError: late"),
     (lambda: wait([fail_in_future()]), "ValueError: late"),
 ]
@@ -224,7 +224,9 @@ SUCCESSES: list[Callable[[], object]] = [
 in_each_service = pytest.mark.parametrize("how", ["serve", "aserve"])
 
 
-def handle_each(how: str, is_async: bool, results: list[Callable[[], object]]) -> dict[int, str]:
+def handle_each(
+    how: str, results: list[Callable[[], object]], *, is_async: bool = False
+) -> dict[int, str]:
     """Return each result for a record of its own. Return the reasons by the index of the result."""
 
     def handle(record: Any) -> object:
@@ -243,7 +245,7 @@ def handle_each(how: str, is_async: bool, results: list[Callable[[], object]]) -
 @in_each_service
 @pytest.mark.parametrize("is_async", [False, True])
 def test_a_returned_failure_fails_the_attempt(how: str, is_async: bool) -> None:
-    reasons = handle_each(how, is_async, [result for result, _ in FAILURES])
+    reasons = handle_each(how, [result for result, _ in FAILURES], is_async=is_async)
     for index, (_, said) in enumerate(FAILURES):
         assert said in reasons.get(index, ""), index
 
@@ -251,14 +253,14 @@ def test_a_returned_failure_fails_the_attempt(how: str, is_async: bool) -> None:
 @in_each_service
 @pytest.mark.parametrize("is_async", [False, True])
 def test_any_other_result_acknowledges(how: str, is_async: bool) -> None:
-    assert handle_each(how, is_async, SUCCESSES) == {}
+    assert handle_each(how, SUCCESSES, is_async=is_async) == {}
 
 
 @in_each_service
 def test_the_false_of_numpy_fails(how: str, monkeypatch: pytest.MonkeyPatch) -> None:
     flag = type("bool", (int,), {})
     monkeypatch.setitem(sys.modules, "numpy", SimpleNamespace(bool_=flag))
-    assert handle_each(how, False, [lambda: flag(1), lambda: flag(0)]) == {1: FALSE}
+    assert handle_each(how, [lambda: flag(1), lambda: flag(0)]) == {1: FALSE}
 
 
 @in_each_service
@@ -273,7 +275,7 @@ def test_the_work_of_pools(how: str) -> None:
             lambda: executor.map(int, ["1"]),
             lambda: pool.imap(int, ["1"]),
         ]
-        reasons = handle_each(how, False, results)
+        reasons = handle_each(how, results)
     assert [*reasons] == [2, 3, 4, 5, 6]
     assert all(reasons[index].startswith("ValueError: invalid literal") for index in (2, 3))
     assert "StopIteration" in reasons[4]
@@ -292,7 +294,7 @@ def test_a_task_of_the_same_or_another_event_loop(how: str) -> None:
         executor.submit(other.run_forever)
         try:
             elsewhere = partial(asyncio.run_coroutine_threadsafe, loop=other)
-            reasons = handle_each(how, True, [start, lambda: elsewhere(start()).result()])
+            reasons = handle_each(how, [start, lambda: elsewhere(start()).result()], is_async=True)
         finally:
             other.call_soon_threadsafe(other.stop)
     assert reasons == dict.fromkeys([0, 1], "ValueError: late" + location(fail, 2))

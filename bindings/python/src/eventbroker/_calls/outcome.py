@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import sys
 from collections import deque
-from collections.abc import AsyncGenerator, Awaitable, Generator
+from collections.abc import AsyncGenerator, Awaitable, Callable, Generator
 from contextlib import suppress
 from functools import lru_cache
 from types import CoroutineType, GeneratorType, NoneType
@@ -25,7 +25,7 @@ _Kind: TypeAlias = Literal[
 
 _COLLECTIONS: tuple[Any, ...] = (
     *(list, tuple, dict, set, frozenset, deque),
-    *(type(view) for view in ({}.keys(), {}.values(), {}.items())),
+    *(type({}.keys()), type({}.values()), type({}.items())),
 )
 _SCALARS = frozenset((NoneType, bool, int, float, str, bytes))
 _POLL = 0.005  # s; a job of multiprocessing takes no callback after its start
@@ -189,8 +189,7 @@ def _returned(what: str, hint: str) -> RuntimeError:
     return RuntimeError(f"the handler returned {what}: {hint}")
 
 
-@lru_cache(maxsize=256)
-def _classify(kind: type) -> _Kind:
+def _find_kind(kind: type) -> _Kind:
     """Return what the objects of a type mean as a result.
 
     Iterators are lazy only if they are listed, because the cursor of a finished query is one, too.
@@ -217,6 +216,9 @@ def _classify(kind: type) -> _Kind:
     return next((name for name, bases in meanings.items() if issubclass(kind, bases)), "data")
 
 
+_classify: Callable[[type], _Kind] = lru_cache(maxsize=256)(_find_kind)
+
+
 def _find_classes(module: str, name: str) -> tuple[type, ...]:
     """Return the class if its module is imported. Otherwise no result can be an instance."""
     found = getattr(sys.modules.get(module), name, None)
@@ -240,10 +242,8 @@ def _has_statuses(collection: object, values: list[object]) -> bool:
     """
     kind = type(collection)
     if kind in (tuple, dict):
-        kinds = {one for one in map(type, values) if _classify(one) in ("data", "status")}
-        return len(kinds - {NoneType}) == 1 and all(
-            _classify(type(value)) != "collection" for value in values
-        )
+        types = {*map(type, values)} - {NoneType}
+        return sum(_classify(one) in ("data", "status", "collection") for one in types) == 1
     return not issubclass(kind, (tuple, dict))
 
 
@@ -274,9 +274,13 @@ def _watch(work: Any) -> Awaitable[object]:
     loop = asyncio.get_running_loop()
     ended = loop.create_future()
 
+    def end() -> None:
+        if not ended.cancelled():
+            ended.set_result(None)
+
     def wake(_: object) -> None:
         with suppress(RuntimeError):  # the loop is closed
-            loop.call_soon_threadsafe(lambda: ended.done() or ended.set_result(None))
+            loop.call_soon_threadsafe(end)
 
     ended.add_done_callback(lambda _: work.cancel())  # no effect after its start
     work.add_done_callback(wake)
@@ -284,5 +288,5 @@ def _watch(work: Any) -> Awaitable[object]:
 
 
 async def _poll(job: Any) -> None:
-    while not job.ready():  # noqa: ASYNC110 - see _POLL
+    while not job.ready():
         await asyncio.sleep(_POLL)

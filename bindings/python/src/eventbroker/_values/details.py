@@ -42,7 +42,7 @@ def read_details(frame: bytes) -> TopicDetails:
     delayed = words.number()
     next_due = words.number()
     groups = [
-        GroupDetails(words.text(), ORDER_NAMES[words.number()], *(words.number() for _ in range(3)))
+        GroupDetails(words.text(), ORDER_NAMES[words.number()], *(words.number() for _ in range(3)))  # type: ignore[arg-type]
         for _ in range(words.number())
     ]
     return TopicDetails(delayed, next_due / 1000 if delayed else None, groups)

@@ -39,7 +39,7 @@ class ResultReader(WordReader):
 
     def order(self) -> Order:
         """Read the order of a group."""
-        return ORDER_NAMES[self.number()]
+        return ORDER_NAMES[self.number()]  # type: ignore[return-value]  # a group has an order
 
     def record(self) -> ConsumerRecord[Any]:
         """Read the frame "consumer_record"."""
