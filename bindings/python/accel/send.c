@@ -1,8 +1,8 @@
 /* send.c - EventBroker.send and Topic.send. Python waits for room, and reads unusual arguments. */
 #include "accel.h"
 
-static const char *const option_names[] = {"key",        "headers", "time",    "partition", "timeout", "delay",
-                                           "not_before", "id",      "latest",    "json"};
+static const char *const option_names[] = {"key",   "headers",    "time", "partition", "timeout",
+                                           "delay", "not_before", "id",   "latest",    "json"};
 
 enum { JSON = OPTIONS }; /* stands for the payload, so it is no option of a record */
 

@@ -82,7 +82,10 @@ def test_a_producer_record_keeps_its_options(latest: bool) -> None:
 )
 def test_replace_in_an_old_pickle_is_latest(broker: EventBroker, state: bytes) -> None:
     old = pickle.loads(b"ceventbroker\nProducerRecord\n(Vx\nNNNI0\ntR}" + state + b"b.")
-    assert (old, old.latest) == (ProducerRecord("x", partition=0, id="a", delay=60, latest=True), True)
+    assert (old, old.latest) == (
+        ProducerRecord("x", partition=0, id="a", delay=60, latest=True),
+        True,
+    )
     broker.send("t", "published", id="a", partition=0)
     assert broker.send_many("t", [old]) == [(0, DELAYED)]
 

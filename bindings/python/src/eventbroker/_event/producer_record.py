@@ -78,12 +78,7 @@ class ProducerRecord(_Fields[Payload]):
         record: Self = _new_tuple(cls, (payload, key, headers, time, partition))
         if json is not ...:
             record.__dict__["_is_json"] = True
-        if (
-            id is not None
-            or delay is not None
-            or not_before is not None
-            or latest is not False
-        ):
+        if id is not None or delay is not None or not_before is not None or latest is not False:
             due = (unwrap_duration(delay), unwrap_time("not_before", not_before))
             record.__dict__["_options"] = (id, *due, latest)
         return record
