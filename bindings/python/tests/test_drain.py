@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 import pytest
 from handlers import HANG, eventually
 
-from eventbroker import EventBroker, TimedOutError
+from eventbroker import ClosedError, EventBroker, TimedOutError
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -45,6 +45,13 @@ async def drain(broker: EventBroker, form: str, timeout: float) -> None:
 def test_the_time_is_over(broker: EventBroker, form: str) -> None:
     with pytest.raises(TimedOutError, match=r"drain (has left 1 record|may have left records) of"):
         asyncio.run(drain(broker, form, 0.01))
+
+
+def test_the_broker_is_closed(broker: EventBroker) -> None:
+    service = broker.serve("t", "g", print)
+    broker.close()
+    with pytest.raises(ClosedError):
+        service.drain()
 
 
 @pytest.mark.parametrize("how", ["serve", "aserve"])

@@ -96,7 +96,7 @@ def test_waits_let_other_greenlets_run(
     refused = f'lanes and pools need threads, {why} dispatcher="synchronous" and call drain, or use'
     error = f"RuntimeError: async handlers need a thread, {why} handlers that are not async"
     assert done.stdout.splitlines() == [
-        "x x [[0]] []",
+        "x x [[0]] None",
         "[]",
         "True",
         "Position(partition=0, offset=1)",

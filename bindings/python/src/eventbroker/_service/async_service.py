@@ -79,7 +79,8 @@ class AsyncService(TaskService[Payload]):
         try:
             await self._wait(EVENT_UNTIL_DRAINED, timeout)
         except TimedOutError:
-            await self.stop(timeout)  # it has stopped, but its tasks must end before their loop
+            if get_caller(EVENT_UNTIL_DRAINED) == (0, 0):
+                await self._join_tasks(check_timeout(timeout))
             raise
 
     async def aclose(self) -> None:

@@ -29,6 +29,7 @@ from eventbroker._native.constants import (
 )
 from eventbroker._native.error import ClosedError, ForkedError
 from eventbroker._native.ffi import check
+from eventbroker._native.system import monotonic
 from eventbroker._values.argument import Duration, check_handler, to_milliseconds
 from eventbroker._values.payload import Generic, Payload
 
@@ -96,13 +97,18 @@ class BaseService(Generic[Payload]):
         waiter = c_uint64()
         limit = -1 if timeout is None else to_milliseconds("timeout", timeout, 0)
         arguments = (self._handle, get_thread_number(self._member), until, limit, *caller)
+        is_outer_drain = until == EVENT_UNTIL_DRAINED and caller[0] != self._handle
+        end = monotonic() + limit / 1000
         try:
             check(abi.event_service_waiter(*arguments, byref(waiter)))
             yield waiter.value
         finally:
             try:
-                if waiter.value and timeout is not None and until <= EVENT_UNTIL_DRAINED:
-                    late += self._take_late(waiter)  # also if the caller is gone
+                if waiter.value and timeout is not None:  # also if the caller is gone
+                    if until == EVENT_UNTIL_STOPPED:
+                        late += self._take_late(waiter)
+                    elif is_outer_drain and monotonic() >= end and not self.running:
+                        self._cancel_running()
             finally:
                 abi.event_waiter_close(waiter)
 
@@ -133,6 +139,13 @@ class BaseService(Generic[Payload]):
                 held[delivery] = worker.record
                 worker.cancel()
         return [held.get(record.delivery) or HeldRecord(record, self._member) for record in late]
+
+    def _cancel_running(self) -> None:
+        """Cancel the handlers that have outlasted a drain. The library lists them only for stop."""
+        for worker in self._list_workers():
+            if (delivery := worker.delivery) > 0:
+                self._late.add(delivery)
+                worker.cancel()
 
     def _raise_failure(self, result: int) -> None:
         """Raise the exception for which the result of a waiter stands."""
@@ -182,4 +195,6 @@ def get_ignored_errors(until: int) -> tuple[type[Exception], ...]:
     """Return the exceptions after which this kind of wait has nothing to do."""
     if until == EVENT_UNTIL_ENDED:
         return (ClosedError,)  # the end of its event loop has closed the service
+    if until == EVENT_UNTIL_DRAINED:
+        return (ForkedError,)  # the records are the parent's
     return () if until == EVENT_UNTIL_IDLE else (ForkedError, ClosedError)
