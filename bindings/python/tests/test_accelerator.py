@@ -55,6 +55,11 @@ def test_a_variable_turns_it_off(run_python: RunPython, pure: str, used: bool) -
     assert run_python(SHOW, EVENTBROKER_PURE=pure).stdout == f"{used} True\n"
 
 
+def test_the_variable_is_not_guessed(run_python: RunPython) -> None:
+    said = run_python(SHOW, EVENTBROKER_PURE="false").stderr
+    assert "ImportError: EVENTBROKER_PURE is 'false': set it to 1" in said
+
+
 def test_results_have_the_hash_of_their_fields(broker: EventBroker) -> None:
     positions = [broker.send("t", "a"), *broker.send_many("t", ["b"])]
     broker.join("t", "g", "m")

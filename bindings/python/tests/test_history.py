@@ -60,7 +60,11 @@ def test_the_time_0_is_the_oldest_start(broker: EventBroker) -> None:
     [
         ("latest", ValueError, "'latest' is not oldest, end or a time"),
         (True, TypeError, 'must be "oldest", "end", float or datetime, not bool'),
-        (timedelta(hours=1), TypeError, r".*, not timedelta; subtract it from datetime\.now\(\)"),
+        (
+            timedelta(hours=1),
+            TypeError,
+            r".*, not timedelta; subtract it from datetime\.now\(timezone\.utc\)",
+        ),
         (float("inf"), ValueError, "inf is outside 0 through"),
     ],
 )

@@ -8,6 +8,7 @@ import json
 import math
 import pickle
 from datetime import date
+from http import HTTPStatus
 from typing import TYPE_CHECKING, Any
 
 import pytest
@@ -58,19 +59,12 @@ def test_every_form_sends_json(binary: Any, value: object, text: str) -> None:
                 send(json=value)
 
 
-@pytest.mark.parametrize(("before", "changed"), [(1, 1), (500, 500)])
-def test_a_key_that_changes_is_logged_once(run_python: Any, before: int, changed: int) -> None:
-    program = f"""if True:
-        from eventbroker import ProducerRecord
-        for _ in range({before}):
-            ProducerRecord(json={{"1": (1.5, None)}})
-        for _ in range({changed}):
-            record = ProducerRecord(json={{"a": [({{7: 1}},)]}})
-        print(record.payload)
-    """
-    done = run_python(program, PYTHONWARNINGS="error")
-    assert done.stdout == '{"a":[[{"7":1}]]}\n'
-    assert done.stderr == "json: a dict has a key of type int, which arrives as a str\n"
+@pytest.mark.parametrize("key", [7, -7, 0.5, 1e100, True, False, None, HTTPStatus.OK])
+def test_a_key_that_would_change_is_refused(key: object) -> None:
+    with pytest.raises(TypeError, match=f"a key of a dict must be str, not {type(key).__name__};"):
+        ProducerRecord(json={"a": [({key: 1},)]})
+    converted = {json.dumps(key): 1}
+    assert ProducerRecord(json=converted).json() == converted
 
 
 def make_cycle() -> list[Any]:
@@ -87,6 +81,7 @@ def make_cycle() -> list[Any]:
         ({"payload": {"a": 1}}, TypeError, "payload.*: must be str, not dict; pass it as json="),
         ({"payload": [1], "id": "a"}, TypeError, "payload.*, not list; pass it as json="),
         ({"json": [date.max]}, TypeError, "json: .* date .*; convert it to a dict, list, str or"),
+        ({"json": {1: "a", "1": "b"}}, TypeError, "json: a key of a dict must be str, not int"),
         ({"json": [math.nan]}, ValueError, "json: Out of range float"),
         ({"json": -math.inf}, ValueError, "json: Out of range float"),
         ({"json": "\ud83d"}, ValueError, "json: has a lone surrogate"),

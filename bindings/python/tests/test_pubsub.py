@@ -179,7 +179,7 @@ FAILURES: list[tuple[BaseException, str]] = [
     (ValueError("boom"), "ValueError: boom"),
     (ValueError(), "ValueError"),
     (RuntimeError("a\0b\nc"), "RuntimeError: a\0b\nc"),
-    (RuntimeError("\ud83d"), "RuntimeError: ?"),
+    (RuntimeError("\ud83d"), r"RuntimeError: \ud83d"),
     (Mute(), "Mute: <its text raised ZeroDivisionError>"),
     (RuntimeError("x" * 5000), ("RuntimeError: " + "x" * 5000)[:1024]),
     (RuntimeError("xé" * 2000), "RuntimeError: " + "xé" * 336 + "x"),

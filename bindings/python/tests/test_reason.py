@@ -99,7 +99,7 @@ def test_a_loop(broker: EventBroker, batches: bool) -> None:
         ({"__context__": OSError("b")}, "; caused by OSError: b"),
         ({"__context__": OSError("b"), "__cause__": OSError("c")}, "; caused by OSError: c"),
         ({"__context__": OSError("b"), "__cause__": None}, ""),  # as after `from None`
-        ({"__cause__": OSError("\ud800\0")}, "; caused by OSError: ?\0"),
+        ({"__cause__": OSError("\ud800\0")}, "; caused by OSError: \\ud800\0"),
     ],
 )
 def test_cause_and_context(

@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 import asyncio
-import sys
 import time
-from datetime import date, datetime, timedelta, timezone
+from datetime import date, datetime, timedelta, timezone, tzinfo
 from typing import TYPE_CHECKING, Any
 
 import pytest
@@ -142,21 +141,51 @@ def test_options(broker: EventBroker, path: Path) -> None:
         EventBroker.open(path, timeout=timedelta())
 
 
-LOCAL = """
-import sys
-earlier = {*sys.modules}
-from eventbroker import ProducerRecord
-assert "datetime" not in sys.modules.keys() - earlier  # see is_time_type
-from datetime import datetime
-print(ProducerRecord("x", time=datetime(1970, 1, 2, 2)).time)
-"""
-
-
-@pytest.mark.skipif(sys.platform == "win32", reason="TZ does not set the time zone")
-def test_a_naive_datetime_is_local(
+def test_the_package_does_not_import_datetime(
     run_python: Callable[..., subprocess.CompletedProcess[str]],
 ) -> None:
-    assert run_python(LOCAL, TZ="EET-2").stdout == "86400.0\n"
+    """is_time_type says why."""
+    program = """if True:
+        import sys
+        earlier = {*sys.modules}
+        from eventbroker import ProducerRecord
+        ProducerRecord("x", time=1)
+        print("datetime" in sys.modules.keys() - earlier)
+    """
+    assert run_python(program).stdout == "False\n"
+
+
+class NoOffset(tzinfo):
+    """A datetime with this zone is as naive as one without a zone."""
+
+    def utcoffset(self, _: object) -> None: ...
+    def dst(self, _: object) -> None: ...
+    def tzname(self, _: object) -> None: ...
+
+
+@pytest.mark.parametrize("zone", [None, NoOffset()])
+def test_a_datetime_needs_a_time_zone(broker: EventBroker, zone: tzinfo | None) -> None:
+    when: Any = datetime(2020, 1, 1, tzinfo=zone)
+    consumer = broker.topic("t").join("g", "m")
+    broker.send("t", "x")
+    calls: list[Callable[[], object]] = [
+        lambda: broker.send("t", "x", time=when),
+        lambda: broker.topic("t").send("x", id="a", not_before=when),
+        lambda: asyncio.run(broker.asend("t", "x", not_before=when)),
+        lambda: ProducerRecord("x", not_before=when),
+        lambda: broker.send_many("t", [ProducerRecord("x")._replace(time=when)]),
+        lambda: broker.seek_to("t", "g", when),
+        lambda: broker.create_group("t", "h", start=when),
+        lambda: broker.delayed("t", (when, 0)),
+        lambda: consumer.next_at(when),
+    ]
+    for call in calls:
+        with pytest.raises(
+            ValueError, match=r"has no time zone; add \.astimezone\(\) .*timezone\.utc"
+        ):
+            call()
+    status = broker.inspect("t")
+    assert (status.sent, status.delayed, [group.lag for group in status.groups]) == (1, 0, [1])
 
 
 @pytest.mark.parametrize(
@@ -171,7 +200,7 @@ def test_a_naive_datetime_is_local(
         ({"delay": "1"}, TypeError, "not str; convert it with float()"),
         ({"delay": "3d"}, TypeError, "not str; pass a timedelta, such as timedelta(hours=1)"),
         ({"delay": -LONG}, ValueError, "-2.5 is outside 0 through 315360000 seconds"),
-        ({"time": datetime.min}, ValueError, "is outside the range of local time"),
+        ({"time": STAMP * 1000}, ValueError, "is outside 0 through 253402300799.999 seconds"),
     ],
 )
 def test_a_wrong_time_says_what_to_pass(wrong: Any, error: type[Exception], said: str) -> None:

@@ -327,7 +327,7 @@ class _Delivery(dramatiq.MessageProxy):
     def stuff_exception(self, exception: BaseException) -> None:
         super().stuff_exception(exception)
         text = "".join(traceback.format_exception_only(exception)).strip()
-        self.reason = make_reason(exception, text.encode(errors="replace")).decode()
+        self.reason = make_reason(exception, text.encode(errors="backslashreplace")).decode()
 
     def settle(self, method: Callable[..., bool], *arguments: object) -> None:
         if finish := self.finish:

@@ -24,8 +24,8 @@ def make_reason(error: BaseException, text: bytes) -> bytes:
     line = 0
     if entry := find_location(chain):
         code = entry.tb_frame.f_code
-        file = code.co_filename.encode(errors="replace")
-        function = code.co_name.encode(errors="replace")
+        file = code.co_filename.encode(errors="backslashreplace")
+        function = code.co_name.encode(errors="backslashreplace")
         line = entry.tb_lineno or 0
     location = (file, len(file), line, function, len(function))
     buffer = _Buffer()

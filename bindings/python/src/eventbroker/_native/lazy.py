@@ -6,7 +6,7 @@ import sys
 from importlib import import_module
 from typing import TYPE_CHECKING, Any, Literal
 
-__all__ = ["asyncio", "current_loop", "inspect", "is_time_type", "json"]
+__all__ = ["asyncio", "current_loop", "inspect", "is_time_type", "json", "re"]
 
 
 class _Module:
@@ -25,10 +25,12 @@ if TYPE_CHECKING:
     import asyncio
     import inspect
     import json
+    import re
 else:
     asyncio = _Module("asyncio")
     inspect = _Module("inspect")
     json = _Module("json")
+    re = _Module("re")
 
 
 def current_loop() -> asyncio.AbstractEventLoop | None:

@@ -76,7 +76,7 @@ def _log_failure(logger: Logger, level: int, message: str, error: BaseException)
 def write(level: int, text: bytes, error: BaseException | None = None) -> None:
     """Log an entry, with the exception that it is about."""
     try:
-        message = text.decode(errors="replace")
+        message = text.decode(errors="backslashreplace")
         if level == LOG_INFO:
             _inform(_choose_logger(), message)
         elif error is None or level == LOG_NO_STACK:

@@ -89,4 +89,4 @@ def _finalize(close: Callable[[int], object], handle: int) -> None:
 def log_close_error(result: object) -> None:
     """Log the result of closing if it is an exception, because no caller is left to get it."""
     if isinstance(result, Exception):
-        log.write(LOG_ERROR, str(result).encode(errors="replace"))
+        log.write(LOG_ERROR, str(result).encode(errors="backslashreplace"))

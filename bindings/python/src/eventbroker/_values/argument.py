@@ -25,7 +25,7 @@ if TYPE_CHECKING:
     Duration: TypeAlias = float | timedelta
     """A number is in seconds."""
     Time: TypeAlias = float | datetime
-    """A number is in seconds since 1970. A datetime without a time zone is in local time."""
+    """A number is in seconds since 1970. A datetime needs a time zone."""
 else:
     Duration = Time = float  # is_time_type says why datetime is not imported
 
@@ -186,7 +186,7 @@ def encode(name: str, value: str | bytes, binary: bool | None = None) -> bytes:
 
 
 def encode_reason(reason: str) -> bytes:
-    """Return the reason for a failure in UTF-8, with ? for a lone surrogate.
+    """Return the reason for a failure in UTF-8, with an escape sequence for a lone surrogate.
 
     Raises:
         TypeError: reason is not a str.
@@ -194,7 +194,7 @@ def encode_reason(reason: str) -> bytes:
     """
     if not _is(reason, str):
         raise type_error("reason", reason, "str")
-    return str.encode(reason, errors="replace")
+    return str.encode(reason, errors="backslashreplace")
 
 
 def encode_path(name: str, value: str | os.PathLike[str]) -> bytes:
@@ -234,16 +234,18 @@ def to_timestamp(name: str, time: Time, wanted: str = "float or datetime") -> fl
 
     Raises:
         TypeError: time is not an int, a float or a datetime.
-        ValueError: time is None, or the system cannot convert it from local time.
+        ValueError: time is None, or a datetime without a time zone.
     """
     if _is_number(time):
         return time  # type: ignore[return-value]
     if not is_time_type(type(time), "datetime"):
         raise type_error(name, time, wanted)
-    try:
-        return time.timestamp()  # type: ignore[union-attr]
-    except (OSError, OverflowError, ValueError):
-        raise value_error(name, f"{time} is outside the range of local time") from None
+    if time.tzinfo is None or time.utcoffset() is None:  # type: ignore[union-attr]
+        hint = (
+            "add .astimezone() if it is local time, or .replace(tzinfo=timezone.utc) if it is UTC"
+        )
+        raise value_error(name, f"{time} has no time zone; {hint}")
+    return time.timestamp()  # type: ignore[union-attr]
 
 
 def unwrap_duration(value: Any) -> Any:

@@ -80,7 +80,11 @@ def _hint_for_time(name: str, kind: type) -> str:
     if is_time_type(kind, "timedelta"):
         if name == "not_before":
             return "pass a duration as delay"
-        return "subtract it from datetime.now()" if name == "start" else "add it to a datetime"
+        return (
+            "subtract it from datetime.now(timezone.utc)"
+            if name == "start"
+            else "add it to a datetime"
+        )
     if is_time_type(kind, "date"):
         return "add a time of day with datetime.combine()"
     return "convert it with datetime.fromisoformat()" if issubclass(kind, str) else ""

@@ -3,30 +3,24 @@
 from __future__ import annotations
 
 from functools import cache
-from itertools import count
 from typing import TYPE_CHECKING, Any
 
-from eventbroker._native.lazy import json
+from eventbroker._native.lazy import json, re
 
-from .argument import encode, value_error
-from .warning import warn_once
+from .argument import encode, value_error, wrong_type
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
 NO_PAYLOAD = "invalid argument: payload: is missing; pass a payload or json="
 
-# Checking the keys takes as long as encoding, so after the first values only samples are checked.
-_FIRST_VALUES = 100
-_SAMPLE_DISTANCE = 211  # a prime, because kinds of values may take turns
-_numbers = count()
-
 
 def write_json(payload: object, value: object, binary: bool) -> Any:
     """Return the payload for the argument json: compact JSON, as bytes if the broker is binary.
 
     Raises:
-        TypeError: the caller has also passed a payload, or JSON has no form for a part of value.
+        TypeError: the caller has also passed a payload, JSON has no form for a part of value, or
+            a key of a dict is no str.
         ValueError: value has NaN, an infinity or a lone surrogate, or contains itself.
     """
     if payload is not ...:
@@ -38,8 +32,7 @@ def write_json(payload: object, value: object, binary: bool) -> Any:
         raise TypeError(f"invalid argument: json: {error}; {hint}") from None
     except (ValueError, RecursionError) as error:
         raise value_error("json", str(error)) from None
-    number = next(_numbers)
-    if number < _FIRST_VALUES or number % _SAMPLE_DISTANCE == 0:
+    if _get_key_finder()(text):
         _check_keys(value)
     if binary or not text.isascii():
         data = encode("json", text)  # so that the error for a surrogate names this argument
@@ -48,7 +41,7 @@ def write_json(payload: object, value: object, binary: bool) -> Any:
 
 
 def _check_keys(value: object) -> None:
-    """Warn if JSON changes a key of a dict in value, which must not contain itself."""
+    """Raise TypeError if JSON would change a key of a dict. value must not contain itself."""
     parts = [value]
     while parts:
         part = parts.pop()
@@ -58,9 +51,17 @@ def _check_keys(value: object) -> None:
             parts += part.values()
             for key in part:
                 if not isinstance(key, str):
-                    kind = type(key).__name__
-                    warn_once(f"json: a dict has a key of type {kind}, which arrives as a str")
-                    return
+                    hint = "JSON would turn it into a str, so convert it with str()"
+                    raise wrong_type("json: a key of a dict", key, "str", hint)
+
+
+@cache
+def _get_key_finder() -> Callable[[str], object]:
+    """Return a search for keys that may have been a number, a bool or None.
+
+    It is much faster than _check_keys, which few values then need.
+    """
+    return re.compile(r'":(?:(?<=[0-9]":)|(?<=true":)|(?<=false":)|(?<=null":))').search
 
 
 @cache

@@ -9,4 +9,4 @@ from eventbroker._native.constants import LOG_WARNING
 @cache
 def warn_once(text: str) -> None:
     """Log each text once. warnings.warn would raise in a program that runs with -W error."""
-    log.write(LOG_WARNING, text.encode(errors="replace"))
+    log.write(LOG_WARNING, text.encode(errors="backslashreplace"))
