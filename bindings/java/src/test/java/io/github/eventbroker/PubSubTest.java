@@ -246,7 +246,7 @@ class PubSubTest {
         assertTrue(Thread.interrupted());
         assertThrows(AssertionError.class, broker::drain);
         assertEquals(
-                List.of(new PubSub.DeadLetter("t", 0, "a", 1, "java.lang.AssertionError: half ?")),
+                List.of(new PubSub.DeadLetter("t", 0, "a", 1, "java.lang.AssertionError: half \\ud83d")),
                 broker.deadLetters("t", "s"));
     }
 
