@@ -1,6 +1,7 @@
 package event
 
 import (
+	"cmp"
 	"math"
 	"time"
 
@@ -8,11 +9,14 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/client"
 	"github.com/eventbroker/eventbroker/broker/event/internal/inspect"
 	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // A Start says where a group reads on: in each partition, at the first record whose time is at least this many
 // milliseconds after 1970 began. A delayed record counts from when it was due. A record from [Broker.Publish] has no
 // time, so it counts from when it was settled, or else from now.
+//
+// A start that is more than a second in the future is an invalid argument. To skip the whole backlog, use [End].
 type Start int64
 
 // The starts that need no time.
@@ -30,6 +34,14 @@ func StartAt(t time.Time) Start {
 		return End + 1
 	}
 	return Start(t.UnixMilli())
+}
+
+// checkNotFuture leaves the range of the start to the core.
+func (s Start) checkNotFuture() error {
+	if s < Oldest || s >= End {
+		return nil
+	}
+	return remote.CheckStartTime(time.UnixMilli(int64(s)))
 }
 
 // Retain gives the topic a history: it keeps the records that all groups have settled, so that a group can read them
@@ -55,10 +67,13 @@ func (b *Broker) History(topic string) (History, error) {
 }
 
 // CreateGroupAt is [Broker.CreateGroup] for a group that begins at the start. A group that exists stays where it is, so
-// a program can call it each time it starts. It also fails with [broker.ErrInvalidArgument] if start is out of range.
-// If the topic has no other group, the records before the start are given up, and a warning counts them.
+// a program can call it each time it starts. It also fails with [broker.ErrInvalidArgument] if start is out of range or
+// in the future. If the topic has no other group, the records before the start are given up, and a warning counts them.
 func (b *Broker) CreateGroupAt(topic, group string, start Start, order ...Order) (bool, error) {
 	return b.createGroup(topic, group, order, func(wanted Order) (base.AddedGroup, error) {
+		if err := start.checkNotFuture(); err != nil {
+			return base.AddedGroup{}, err
+		}
 		if b.remote != nil {
 			call := protocol.Call{Topic: topic, Group: group, Offset: int64(start), Order: wanted}
 			return client.Ask[base.AddedGroup](b.remote, protocol.CreateGroupAt, call)
@@ -70,9 +85,13 @@ func (b *Broker) CreateGroupAt(topic, group string, start Start, order ...Order)
 // SeekTo is [Broker.Seek] to the start, in all partitions at one instant. It returns the number of records that the
 // group then has not settled.
 //
-// It fails like [Broker.Pause], and with [broker.ErrInvalidArgument] if start is out of range. It also fails so if a
-// group ordered by key would go back, and lose a record that it has not settled and that the topic no longer has.
+// It fails like [Broker.Pause], and with [broker.ErrInvalidArgument] if start is out of range or in the future. It
+// also fails so if a group ordered by key would go back, and lose a record that it has not settled and that the topic
+// no longer has.
 func (b *Broker) SeekTo(topic, group string, start Start) (lag int64, err error) {
+	if err := cmp.Or(b.checkOpen(), start.checkNotFuture()); err != nil {
+		return 0, err
+	}
 	var moved base.Moved
 	if b.remote != nil {
 		call := protocol.Call{Topic: topic, Group: group, Offset: int64(start)}

@@ -59,7 +59,7 @@ func checkSkipped(t *testing.T, address string) {
 		want string
 	}{
 		"time":   {func(topic string) { seekTo(topic, -10*time.Minute) }, "by=seek_to"},
-		"future": {func(topic string) { seekTo(topic, time.Hour) }, "by=seek_to"},
+		"soon":   {func(topic string) { seekTo(topic, time.Second) }, "by=seek_to"},
 		"offset": {func(topic string) { must(b.Seek(topic, "billing", 0, 40)) }, "by=seek"},
 	} {
 		failOldRecords(t, b, topic)

@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -187,7 +188,7 @@ func TestSeek_ToATime(t *testing.T) {
 		{"0m", "(0 s ago)", 0},
 		{"2", "", 2},
 		{"earliest", "", 4},
-		{"9999-01-01", "in the future, so it means the end: the group skips its whole backlog", 0},
+		{"now", "(0 s ago)", 0},
 		{"1d", "(24 h ago)", 4},
 	} {
 		r := run(t, f.seekArgs("billing", "--to", c.to, "--yes")...)
@@ -199,6 +200,26 @@ func TestSeek_ToATime(t *testing.T) {
 	assert.Contains(t, run(t, f.seekArgs("billing", "--to", "end")...).err, "will skip 4 records.")
 	assert.Contains(t, ok(t, f.seekArgs("billing", "--to", "2026-03-01T14:00+01:00", "--yes", "--json")...),
 		`"time":"2026-03-01T13:00:00Z"`)
+}
+
+// EX-47
+func TestSeekAndCreate_RefuseTheFuture(t *testing.T) {
+	f := newFixture(t, 1, "billing")
+	ok(t, "send", f.home, "orders", "waits")
+	missing := filepath.Join(t.TempDir(), "new.db")
+	for _, args := range [][]string{
+		f.seekArgs("billing", "--yes", "--to"),
+		{"create", f.home, "orders", "report", "--start"},
+		{"create", missing, "orders", "report", "--start"},
+	} {
+		r := run(t, append(args, "9999-01-01 01:00 +01:00")...)
+		assert.Equal(t, exitUsage, r.code)
+		assert.Contains(t, r.err, args[len(args)-1]+" 9999-01-01 00:00:00 UTC is in the future")
+		assert.Contains(t, r.err, `write "end"`)
+	}
+	assert.Equal(t, 1, f.group("billing").Lag)
+	assert.NotContains(t, ok(t, "status", f.home, "--all"), "report")
+	assert.NoFileExists(t, missing)
 }
 
 func TestSeekAndPeek_WarnOfRecordsThatAreGone(t *testing.T) {

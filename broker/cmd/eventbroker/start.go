@@ -9,9 +9,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/admin"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/cmdline"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 const timeHelp = `A time is 90min or 2h (ago), yesterday, 14:00, '2026-03-01 14:00', @SECONDS of Unix
@@ -37,8 +39,9 @@ func (a *app) readStart(flag, text, others string) (event.Start, error) {
 		return 0, usagef("%s %q must be %s, or %s", flag, text, others, cmdline.InstantExamples)
 	case err != nil:
 		return 0, usagef("%s %w", flag, err)
-	case t.After(time.Now()):
-		a.warn("this time is in the future, so it means the end: the group skips its whole backlog")
+	}
+	if future, isFuture := errors.AsType[*broker.ArgumentError](remote.CheckStartTime(t)); isFuture {
+		return 0, usagef("%s %s", flag, future.Reason)
 	}
 	return event.StartAt(t), nil
 }

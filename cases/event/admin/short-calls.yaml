@@ -127,7 +127,7 @@ cases:
           - {call: [send, way$(i), e, {headers: [[b, "1"], [a, "é"]], partition: 4}], returns: {partition: 4, offset: 0}}
           - {call: [send_many, way$(i), [{payload: f, key: ann, partition: 6}]], returns: [{partition: 6, offset: 0}]}
           - {call: [send_many, way$(i), [{payload: g, id: z, partition: 7}]], returns: [{partition: 7, offset: 0}]}
-          - {call: [seek_to, way$(i), g, 8796093022250], returns: 0}
+          - {call: [seek_to, way$(i), g, 253402300800000], returns: 0}
           - {call: [seek_to, way$(i), g, 1700000000250], returns: 7}
           - {call: [history, way$(i)], returns: {duration: 86400250, max_bytes: 4096, records: 7, bytes: 511, oldest: [0, 0, 0, 0, 0, 0, 0, 0, 0], since: {set: true}}}
 

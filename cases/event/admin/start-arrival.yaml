@@ -31,7 +31,7 @@ cases:
       - {call: [send, t, a, {time: 5, delay: 1}], returns: {partition: 0, offset: -2}}
       - {call: [next, t, g, m, [], 1, 60000], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {time: 5, key: "", headers: []}}]}}
       - {call: [seek_to, t, g, 1700000000000], returns: 1}
-      - {call: [seek_to, t, g, 8796093022208], returns: 0}
+      - {call: [seek_to, t, g, 253402300800000], returns: 0}
 
   - id: start-in-the-past-repeats-delayed-records-that-were-handled
     spec: [EX-47, EX-48]
@@ -72,7 +72,7 @@ cases:
 
   - id: start-in-the-past-keeps-records-without-a-time
     spec: [EX-47]
-    why: a retained record from publish counts as arrived now, so only a start in the future skips it
+    why: a retained record from publish counts as arrived now, so only the end skips it
     needs: [safe_replay]
     new: [9]
     steps:
@@ -85,7 +85,7 @@ cases:
       - {call: [delete_group, t, g], returns: true}
       - {call: [join, t, h, m], returns: [0]}
       - {call: [poll, t, h, m, 1], returns: [{topic: t, partition: 0, offset: 1, payload: b}]}
-      - {call: [seek_to, t, h, 8796093022208], returns: 0}
+      - {call: [seek_to, t, h, 253402300800000], returns: 0}
 
   - id: start-in-the-past-repeats-records-without-a-time
     spec: [EX-47, EX-48]
@@ -99,7 +99,7 @@ cases:
       - {call: [create_group_at, t, g, 253402300800000], returns: true}
       - {call: [history, t], returns: {duration: 0, max_bytes: 1000, records: 2, bytes: 66, oldest: [0], since: 0}}
       - {call: [seek_to, t, g, 1700000000000], returns: 2}
-      - {call: [seek_to, t, g, 8796093022208], returns: 0}
+      - {call: [seek_to, t, g, 253402300800000], returns: 0}
 
   - id: seek-to-keeps-a-window-that-the-start-asks-for
     spec: [EX-47, EX-24]
@@ -119,17 +119,45 @@ cases:
       - {call: [next_at, t, g, m, [[0, 3, ack, 0]], 0, 0], returns: {settled: [1], records: []}}
       - {call: [seek_to, t, g, 1700000000000], returns: 1}
 
-  - id: seek-to-a-future-time-skips-a-window
+  - id: seek-to-the-future-is-invalid
+    spec: [EX-47]
+    why: it would skip the backlog, so only the end may do that, even for a record that has such a time
+    needs: [past_starts]
+    new: [9]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [create_group, t, g], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [send, t, b, {time: 8796093022208}], returns: {partition: 0, offset: 1}}
+      - {call: [seek_to, t, g, 8796093022208], raises: invalid_argument}
+      - {call: [seek_to, t, g, 253402300799999], raises: invalid_argument}
+      - {call: [seek_to, t, g, 0], returns: 2}
+      - {call: [seek_to, t, g, 253402300800000], returns: 0}
+
+  - id: new-group-in-the-future-is-invalid
+    spec: [EX-47]
+    why: it creates no group and gives up no record, and a group that exists does not excuse it
+    needs: [past_starts]
+    new: [9]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [create_group_at, t, g, 8796093022208], raises: invalid_argument}
+      - {call: [create_group_at, t, g, 253402300799999, key], raises: invalid_argument}
+      - {call: [create_group, t, g], returns: true}
+      - {call: [create_group_at, t, g, 8796093022208], raises: invalid_argument}
+      - {call: [seek_to, t, g, 0], returns: 1}
+
+  - id: seek-to-the-end-skips-a-window
     spec: [EX-47, EX-24]
-    why: such a time means the end, also if only the window has a record
-    needs: [safe_replay]
+    why: also if only the window has a record
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
       - {call: [join_with, t, g, m, {order: key}], returns: []}
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1}]}}
-      - {call: [seek_to, t, g, 8796093022208], returns: 0}
+      - {call: [seek_to, t, g, 253402300800000], returns: 0}
 
   - id: a-window-of-a-new-group-keeps-no-id-of-the-history
     spec: [EX-44, EX-49, EX-36]

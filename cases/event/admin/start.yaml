@@ -17,7 +17,7 @@ cases:
       - {call: [seek_to, t, g, 0], returns: 3}
       - {call: [seek_to, t, g, 1700000000001], returns: 3}
       - {call: [seek_to, t, g, 1700000000002], returns: 2}
-      - {call: [seek_to, t, g, 253402300799999], returns: 1}
+      - {call: [seek_to, t, g, 1700000000003], returns: 1}
       - {call: [seek_to, t, g, 253402300800000], returns: 0}
       - {call: [seek_to, t, g, 253402300800001], raises: invalid_argument}
       - {call: [create_group_at, t, h, 1700000000002], returns: true}

@@ -12,8 +12,7 @@ import (
 func (r *round) drawStart() event.Start {
 	recent := r.times[max(0, len(r.times)-40):]
 	past := event.StartAt(time.UnixMilli(pick(r.random, recent...) + pick[int64](r.random, 0, 0, 1)))
-	future := pick(r.random, event.End, event.StartAt(time.Now().Add(time.Hour)))
-	return pick(r.random, event.Oldest, event.Oldest, past, past, past, past, future)
+	return pick(r.random, event.Oldest, event.Oldest, past, past, past, past, event.End)
 }
 
 // endMove describes the current call, which has just returned.

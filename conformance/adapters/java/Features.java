@@ -63,6 +63,7 @@ final class Features {
             "retain_by_time",
             "redelivered_ids",
             "key_progress",
+            "past_starts",
             "steady_find",
             "long_repairs",
             "send_defaults",

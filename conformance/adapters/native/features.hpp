@@ -64,6 +64,7 @@ inline const char *const features[] = {
     "retain_by_time",
     "redelivered_ids",
     "key_progress",
+    "past_starts",
     "steady_find",
     "long_repairs",
     "send_defaults",

@@ -60,6 +60,7 @@ FEATURES = (
     "retain_by_time",
     "redelivered_ids",
     "key_progress",
+    "past_starts",
     "steady_find",
     "long_repairs",
     "send_defaults",

@@ -73,6 +73,7 @@ var affectedBy = map[string][]string{
 	surface.RestingFronts: {surface.Order},
 	surface.KeyProgress:   {surface.Order, surface.Services},
 	surface.RetainByTime:  {surface.Retain},
+	surface.PastStarts:    {surface.CreateGroupAt, surface.SeekTo},
 
 	surface.UnjoinedWarning: {surface.CloseWarning},
 	surface.ReturnLog:       {surface.Services},

@@ -75,6 +75,9 @@ func needCall(needed map[string]bool, system surface.System, call corpus.Call) {
 	if mayNeedSafeReplay(call) {
 		needed[surface.SafeReplay] = true
 	}
+	if model.IsFuture(startOf(call)) {
+		needed[surface.PastStarts] = true
+	}
 	if retainsByTime(call) {
 		needed[surface.RetainByTime] = true
 	}

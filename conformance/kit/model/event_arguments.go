@@ -166,7 +166,7 @@ func (e *Event) validateArgument(c *eventCall, name string, value any) (err erro
 	case "max_bytes":
 		c.retention.MaxBytes, err = e.validateHistoryBytes(value, c.retention.Duration)
 	case "start":
-		c.start, err = integer(name, value, Range{0, End})
+		c.start, err = validateStart(value)
 	case "offset":
 		c.offset, err = integer(name, value, e.Rules.Offset)
 	case "partition":

@@ -5,6 +5,17 @@ import "slices"
 // End is the start that stands for the next record in every partition (EX-47).
 const End int64 = 253_402_300_800_000
 
+// IsFuture reports whether the start is a time more than a second after the current time (EX-47).
+func IsFuture(start int64) bool { return Now+1000 < start && start < End }
+
+func validateStart(value any) (int64, error) {
+	start, err := integer("start", value, Range{0, End})
+	if err == nil && IsFuture(start) {
+		err = &InvalidArgument{"start", "is in the future"}
+	}
+	return start, err
+}
+
 // createGroupAt leaves a group that exists where it is (EX-47).
 func (e *Event) createGroupAt(c eventCall) any {
 	created := e.addGroup(c, func(log *EventPartition) int64 { return e.Rules.StartOffset(log, c.start) })

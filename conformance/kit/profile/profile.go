@@ -49,6 +49,7 @@ var table = [...]struct {
 	Admin: {"admin", "event: pausing, rejecting, the history, watching", []string{
 		surface.Pause, surface.Resume, surface.IsPaused, surface.RetryNow, surface.RetryRecordNow, surface.Reject,
 		surface.Retain, surface.RetainByTime, surface.History, surface.CreateGroupAt, surface.SeekTo, surface.SafeReplay,
+		surface.PastStarts,
 		surface.Inspect, surface.InspectMore, surface.Pending, surface.PendingReason, surface.Peek, surface.FailuresAfter,
 		surface.FindRecord, surface.SteadyFind, surface.Problems, surface.UsedBytes,
 	}},

@@ -189,6 +189,8 @@ const (
 	KeyProgress = "key_progress"
 	// RetainByTime says that a history needs no max_bytes if the broker has that option (EX-46).
 	RetainByTime = "retain_by_time"
+	// PastStarts says that a start in the future is an invalid argument (EX-47).
+	PastStarts = "past_starts"
 	// RedeliveredIDs says that a dead letter keeps its id while it is offered again (EX-36).
 	RedeliveredIDs = "redelivered_ids"
 	// SteadyFind says that neither a late group nor an outdated dead letter decides the state of find (EX-55).
@@ -224,7 +226,7 @@ var Features = slices.Concat([]string{NullStrings, LongIntegers, WideIntegers, R
 // surfaces have all of them, and their adapters must name them. Some options are features, too.
 var OperationFeatures = slices.Concat(
 	operationFeatures(), optionFeatures,
-	[]string{BatchOptions, SafeReplay, RestingFronts, RetainByTime, RedeliveredIDs, KeyProgress},
+	[]string{BatchOptions, SafeReplay, RestingFronts, RetainByTime, RedeliveredIDs, KeyProgress, PastStarts},
 	[]string{SteadyFind, LongRepairs, SendDefaults},
 )
 

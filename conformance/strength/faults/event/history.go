@@ -44,7 +44,21 @@ var histories = []fault{
 				_, _ = faults.Do(e, c.With("start", model.End))
 			}
 		}, "seek_to"),
+	}, {
+		What:  "seek_to takes a start in the future for the end.",
+		Hears: takesFutureForEnd("seek_to"),
+	}, {
+		What:  "create_group_at takes a start in the future for the end.",
+		Hears: takesFutureForEnd("create_group_at"),
 	},
+}
+
+func takesFutureForEnd(op string) func(*call) {
+	return func(c *call) {
+		if start, _ := c.Args["start"].(int64); c.Op == op && model.IsFuture(start) {
+			*c = c.With("start", model.End)
+		}
+	}
 }
 
 // dropsIn lets the history choose its record in a changed copy of the topic. The copy shares its partitions and groups.
