@@ -40,8 +40,8 @@ func TestParseHome(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, home{servers: "nats://me:pw@host:4222", name: "shop", shown: "nats://***@host:4222/shop"}, h)
 
-	refused := []string{"-", "127.0.0.1:4222", "a:4222,b:4222", "[::1]:4222", ":4222", "me:pw@host:4222",
-		"host:80/shop", "nats:shop", "user@host:o.backup", "user@10.0.0.7:o.backup", "o.db\r", " o.db"}
+	refused := []string{"-", "127.0.0.1:4222", "a:4222,b:4222", "[::1]:4222", ":4222",
+		"host:80/shop", "nats:shop", "user@host:o.backup", "user@10.0.0.7:o.backup", " o.db"}
 	if runtime.GOOS != "windows" {
 		refused = append(refused, `C:\backups\o.backup`, `.\o.db`, `\\server\share\o.db`, "C:/o.db")
 	}
@@ -50,6 +50,10 @@ func TestParseHome(t *testing.T) {
 		require.ErrorContains(t, err, "./", argument)
 		_, err = parseHome("./" + argument)
 		require.NoError(t, err, argument)
+	}
+	for _, argument := range []string{"./me:pw@host:4222", "./o.db\r"} { // these typos also happen after ./
+		_, err := parseHome(argument)
+		require.ErrorContains(t, err, "first create it as an empty file", argument)
 	}
 	for _, path := range []string{"o-2026-12-29T10:30:00+01:00", "night-10:30", "orders@2026-12-29T10:30", "a b.db"} {
 		h, err := parseHome(path)

@@ -132,7 +132,7 @@ func TestWrongCommandLines(t *testing.T) {
 		"seek DB orders billing --to 0":                     "needs --partition",
 		"seek DB orders billing --partition 1 --to 5":       "allows 0 (earliest) through 0 (end)",
 		"create memory: orders --like-at":                   "a broker in memory",
-		"create memory orders --like-at":                    "write exactly memory:",
+		"create memory orders --like-at":                    "a broker in memory",
 		"create DB.typo a --like-at --kafka-limits=false":   "excludes",
 		"create DB.typo a b/ad --like-at":                   "b/ad",
 		"backup DB :memory:":                                "a broker in memory",

@@ -23,14 +23,18 @@ type Address struct {
 
 var schemePattern = regexp.MustCompile(`^([A-Za-z][A-Za-z0-9+]*)://`)
 
-// Parse reads a path, or the URL of a cluster. Its errors call the text by the name subject. They may quote the text,
-// so pass them through [WithoutPasswords].
+// Parse reads a path, or the URL of a cluster. It refuses the same missing paths as [ParseStrictly], which would accept
+// a mistyped name once the file exists. Its errors call the text by the name subject. They may quote the text, so pass
+// them through [WithoutPasswords].
 func Parse(text, subject string) (Address, error) {
 	if !isPath(text) {
 		return parseCluster(text, subject)
 	}
 	if meaning := misread(text, misreadings); meaning != "" {
 		return Address{}, fmt.Errorf("%q looks like %s.\n%s", text, meaning, useDotSlash)
+	}
+	if typo := describeTypo(text); typo != "" {
+		return Address{}, errors.New(strings.Replace(typo, forms, formsWithoutMemory, 1))
 	}
 	return Address{Path: text, Shown: text}, nil
 }
@@ -60,6 +64,10 @@ func parseCluster(text, subject string) (Address, error) {
 	if strings.Contains(a.Name, "?") { // not quoted, because it may have a password
 		return Address{}, errors.New(subject + " has a query after the name of the cluster; put a login first")
 	}
+	if hasUnusedPart(a.Servers) {
+		return Address{}, errors.New(subject + " has a path, query or fragment after a server, which would be ignored; " +
+			"write nats://HOST:PORT/NAME, or nats://HOST1:PORT,HOST2:PORT/NAME")
+	}
 	a.Shown = scheme + withoutLogins(a.Servers[len(scheme):]) + "/" + a.Name
 	if a.Servers == scheme {
 		a.Servers = os.Getenv("NATS_URL")
@@ -70,6 +78,19 @@ func parseCluster(text, subject string) (Address, error) {
 	return a, nil
 }
 
+var (
+	natsScheme = regexp.MustCompile(`(?i)(nats|tls)://`)
+	webSocket  = regexp.MustCompile(`(?i)\bwss?://`)
+	afterHost  = regexp.MustCompile(`[/?#][^/?#,\s]`)
+)
+
+// hasUnusedPart reports whether text follows a server, such as "test" in nats://host/test/orders. Otherwise that
+// address would name the same cluster as nats://host/live/orders. A WebSocket sends such text to its proxy.
+func hasUnusedPart(servers string) bool {
+	hosts := servers[strings.LastIndex(servers, "@")+1:] // a password may have any character
+	return !webSocket.MatchString(servers) && afterHost.MatchString(natsScheme.ReplaceAllString(hosts, ""))
+}
+
 // A misreading has a pattern for texts that are probably not local files, and says what they look like instead.
 type misreading struct {
 	pattern *regexp.Regexp
@@ -77,7 +98,7 @@ type misreading struct {
 }
 
 var misreadings = []misreading{
-	{memoryPattern, "a broker in memory, which only its own process can reach. Give a path, or nats://HOST:PORT/NAME"},
+	{nearlyMemory, "a broker in memory, which only its own process can reach. Give a path, or nats://HOST:PORT/NAME"},
 	{regexp.MustCompile(`(?i)^(nats|tls|ws|wss):|^[^/]+:\d+/|^([^/]+[@,])?(\[[^/]+]|[^/:]*):\d{4,5}(,|$)`),
 		likeCluster},
 	{regexp.MustCompile(`^[\w.-]+@([A-Za-z][\w.-]*|\d+(\.\d+){3}):`), "a file on another machine"},
@@ -92,6 +113,7 @@ const (
 
 var (
 	memoryPattern = regexp.MustCompile(`^:?memory:$`)
+	nearlyMemory  = regexp.MustCompile(`(?i)^:*(in[-_ ]?)?mem(ory)?([:;].*)?$`)
 	windowsPath   = regexp.MustCompile(`^[A-Za-z]:/|^[^/]*\\`)
 )
 

@@ -10,11 +10,13 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 )
 
-const forms = "write a path, memory: or nats://HOST:PORT/NAME"
+const (
+	forms              = "write a path, memory: or nats://HOST:PORT/NAME"
+	formsWithoutMemory = "write a path, or nats://HOST:PORT/NAME"
+)
 
-// ParseStrictly is [Parse] for a caller that creates a missing file, and that also has brokers in memory. Its text
-// often comes from a setting, so it refuses more typos. It fails with an invalid argument named address, whose
-// message has no password.
+// ParseStrictly is [Parse] for a caller that also has brokers in memory. It also validates the name of a cluster. It
+// fails with an invalid argument named address, whose message has no password.
 func ParseStrictly(text string) (Address, error) {
 	switch {
 	case memoryPattern.MatchString(text):
@@ -24,7 +26,10 @@ func ParseStrictly(text string) (Address, error) {
 	case strings.HasPrefix(strings.ToLower(text), "memory://"):
 		return Address{}, invalid(quote(text) + " looks like " + likeMemory)
 	case isPath(text):
-		return Address{Path: text, Shown: text}, checkNewPath(text)
+		if typo := describeTypo(text); typo != "" {
+			return Address{}, invalid(typo)
+		}
+		return Address{Path: text, Shown: text}, nil
 	}
 	a, err := parseCluster(text, "address")
 	if err != nil {
@@ -40,7 +45,7 @@ const likeMemory = "a broker in memory. For that, write exactly memory:"
 
 // typos are the misreadings of the beginning of a path.
 var typos = slices.Concat([]misreading{
-	{regexp.MustCompile(`(?i)^:*(in[-_ ]?)?mem(ory)?([:;].*)?$`), likeMemory},
+	{nearlyMemory, likeMemory},
 	{regexp.MustCompile(`(?i)^(none|null|nil|<nil>|undefined|true|false)$|^(\(null\)|Optional[.[]|%[sv]$|%!)`),
 		"a setting without a value; " + forms},
 	{regexp.MustCompile(`^-`), "a flag, or a setting without a value; " + forms},
@@ -74,13 +79,14 @@ func CheckFile(text string) error {
 	return nil
 }
 
-// checkNewPath refuses a path that is probably mistyped. It accepts every path that exists.
-func checkNewPath(path string) error {
+// describeTypo says what a path that is probably mistyped looks like. It returns "" for any other path, and for every
+// path that exists.
+func describeTypo(path string) string {
 	if exists(path) {
-		return nil
+		return ""
 	}
 	if meaning := misread(path, typos); meaning != "" {
-		return invalid(quote(path) + " looks like " + meaning + "\n" + useDotSlash)
+		return quote(path) + " looks like " + meaning + "\n" + useDotSlash
 	}
 	missing := path
 	if exists(filepath.Dir(path)) {
@@ -89,11 +95,10 @@ func checkNewPath(path string) error {
 	for _, m := range leftovers {
 		// These typos also happen in a path that begins with ./, so that cannot be the way to insist.
 		if m.pattern.MatchString(missing) {
-			return invalid(quote(path) + " looks like " + m.meaning +
-				"\nFor a file of that name, first create it as an empty file.")
+			return quote(path) + " looks like " + m.meaning + "\nFor a file of that name, first create it as an empty file."
 		}
 	}
-	return nil
+	return ""
 }
 
 func invalid(reason string) error { return &broker.ArgumentError{Argument: "address", Reason: reason} }
