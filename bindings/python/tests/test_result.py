@@ -405,7 +405,7 @@ def test_a_callback_fails_only_by_its_work(
     broker: EventBroker, how: str, has_work: bool, caplog: pytest.LogCaptureFixture
 ) -> None:
     def on_revoked(_: object) -> object:
-        return [fail()] if has_work else [False, ValueError("late")]
+        return [fail()] if has_work else [ValueError("late"), False]
 
     assert handle_all(broker, how, id, on_revoked=on_revoked) == []
-    assert ("ValueError: late" in caplog.text) == has_work
+    assert ("Error: " in caplog.text) == has_work
