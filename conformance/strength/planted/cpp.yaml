@@ -214,7 +214,7 @@ bindings/cpp/include/eventbroker/start.hpp:
 
 # Services and loops. member.hpp carries the options that both have.
 bindings/cpp/include/eventbroker/member.hpp:
-  - {what: max_attempts is never omitted, at: '«given.max_attempts» ? 0', to: 'true', test: Stub.OmittedAndGiven}
+  - {what: max_attempts is never omitted, at: '«given.max_attempts» ? 0', to: 'std::optional<Integer>(0)', test: Stub.OmittedAndGiven}
   - {what: jitter is never off, at: '«given.jitter == false»', to: 'false', test: Stub.OmittedAndGiven}
   - {what: default backoff is too short, at: 'milliseconds(«100»)', to: '0'}
   - {what: serve drops member, at: '«given.member» ?', to: 'std::nullopt'}
@@ -261,7 +261,7 @@ bindings/cpp/include/eventbroker/service.hpp:
   - {what: running is always false, at: '«eb_event_service_running(workers_->handle()) == 1»', to: 'false'}
 
 bindings/cpp/include/eventbroker/records.hpp:
-  - {what: consume timeout is too short, at: '«options.timeout»', to: 'options.timeout ? std::optional(*options.timeout / 1000) : std::nullopt'}
+  - {what: consume timeout is too short, at: '«options.timeout»', to: 'options.timeout ? std::optional<Duration>(*options.timeout / 1000) : std::nullopt'}
   - {what: consume does not watch handler_timeout, at: 'if («has_time_limit(options)»)', to: 'false'}
   - {what: stop_loop does nothing, at: 'stop(«member_->handle»)', to: '0'}
   - {what: batches drop size, at: '«size.value("size")»', to: EB_EVENT_MAX_RECORDS}
