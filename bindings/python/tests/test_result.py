@@ -15,7 +15,7 @@ from contextvars import ContextVar, copy_context
 from functools import partial
 from multiprocessing.pool import ThreadPool
 from types import SimpleNamespace
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 from unittest.mock import MagicMock, Mock
 
 import pytest
@@ -139,6 +139,13 @@ def make_cycle() -> list[object]:
     return cycle
 
 
+class Point(NamedTuple):
+    """A row."""
+
+    x: int
+    y: int
+
+
 class Pool:
     """Returns itself when it is awaited, like many clients."""
 
@@ -210,7 +217,7 @@ SUCCESSES: list[Callable[[], object]] = [
     lambda: {"items": [], "more": False},
     lambda: [(False,), [-1], {"paid": False}],
     lambda: [Position(0, -1)] * 1024,
-    lambda: Position(0, -1),
+    lambda: Point(0, -1),
     lambda: [finished(7), asyncio.sleep(0)],
     lambda: [Pool()],
     lambda: Mock(spec=Future),

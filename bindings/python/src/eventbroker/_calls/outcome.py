@@ -16,6 +16,7 @@ from typing import Any, Literal, TypeAlias
 
 from eventbroker._native.greenlets import find_greenlet_package
 from eventbroker._native.lazy import asyncio, inspect
+from eventbroker._values.position import Position
 
 from . import coroutines
 
@@ -27,7 +28,7 @@ _COLLECTIONS: tuple[Any, ...] = (
     *(list, tuple, dict, set, frozenset, deque),
     *(type({}.keys()), type({}.values()), type({}.items())),
 )
-_SCALARS = frozenset((NoneType, bool, int, float, str, bytes))
+_INERT = frozenset(("data", "status"))  # kinds that are no work, and contain nothing
 _POLL = 0.005  # s; a job of multiprocessing takes no callback after its start
 _IF_DONE = "return None if the work is done"
 
@@ -39,7 +40,7 @@ def finish_in_thread(result: object, record: object, admit: coroutines.Admit) ->
     """
     while type(result) is CoroutineType:
         result = coroutines.run(result, admit)
-    if result is None:
+    if _classify(type(result)) == "data":
         return
     outcome = Outcome(result, record)
     if outcome.work and find_greenlet_package():  # the event loop would need a thread
@@ -117,7 +118,7 @@ class Outcome:
             while parts:
                 part = parts.popleft()
                 kind = _classify(type(part))
-                if kind in ("data", "status") or id(part) in self._seen:
+                if kind in _INERT or id(part) in self._seen:
                     continue
                 if kind != "collection":
                     self._seen[id(part)] = part
@@ -129,7 +130,7 @@ class Outcome:
                         self._check_status(value, f" in a {type(part).__name__}")
                 if issubclass(type(part), dict):
                     values += dict.keys(part)  # type: ignore[arg-type]  # {pool.submit(f, x): x}
-                if not _SCALARS.issuperset(map(type, values)):
+                if not _INERT.issuperset(map(_classify, {*map(type, values)})):
                     self._seen[id(part)] = part
                     parts += values
 
@@ -196,6 +197,8 @@ def _find_kind(kind: type) -> _Kind:
     """
     if kind in (bool, int, *_find_classes("numpy", "bool_")):
         return "status"
+    if issubclass(kind, Position):  # the most usual tuple, which need not be searched
+        return "data"
     if kind.__module__ == "itertools":
         return "lazy"
     lazy = (
@@ -235,15 +238,17 @@ def _list_values(collection: Any) -> list[object]:
 
 
 def _has_statuses(collection: object, values: list[object]) -> bool:
-    """Return whether False and -1 in this collection mean failure.
+    """Return whether the collection has bools or ints whose False or -1 would mean failure.
 
     A tuple or dict with values of several types is a row, such as the (order, False) of Django's
     get_or_create. So is a named tuple.
     """
+    kinds = [*map(_classify, {*map(type, values)} - {NoneType})]
+    if "status" not in kinds:
+        return False
     kind = type(collection)
     if kind in (tuple, dict):
-        types = {*map(type, values)} - {NoneType}
-        return sum(_classify(one) in ("data", "status", "collection") for one in types) == 1
+        return sum(one in ("data", "status", "collection") for one in kinds) == 1
     return not issubclass(kind, (tuple, dict))
 
 
