@@ -403,10 +403,10 @@ func TestConsume_WithATimeoutEndsInAnOutage(t *testing.T) {
 		b, c := w.connect(Options{})
 		must(b.Publish("t", 0, ""))
 		began := time.Now()
-		var err error
-		for _, err = range b.Consume(t.Context(), "t", "g", event.ConsumeOptions{Timeout: time.Hour}) {
+		err := b.Consume(t.Context(), "t", "g", func(context.Context, *event.HeldRecord) error {
 			c.cut.Store(true)
-		}
+			return nil
+		}, event.ConsumeOptions{Timeout: time.Hour})
 		assert.ErrorIs(t, err, broker.ErrUnknownOutcome, "of the acknowledgement")
 		assert.Less(t, time.Since(began), time.Hour)
 	})
@@ -452,16 +452,14 @@ func TestConsume_LeavesALaterMemberOfItsNameAlone(t *testing.T) {
 		b, _ := w.connect(Options{})
 		must(b.Publish("t", 0, ""))
 		turns := 0
-		for _, err := range b.Consume(t.Context(), "t", "g", event.ConsumeOptions{Member: "m", Timeout: time.Second}) {
+		err := b.Consume(t.Context(), "t", "g", func(context.Context, *event.HeldRecord) error {
 			turns++
-			if turns == 1 {
-				must(b.Leave("t", "g", "m"))
-				join(b, "m")
-			} else {
-				assert.ErrorIs(t, err, broker.ErrInvalidArgument)
-			}
-		}
-		assert.Equal(t, 2, turns)
+			must(b.Leave("t", "g", "m"))
+			join(b, "m")
+			return nil
+		}, event.ConsumeOptions{Member: "m", Timeout: time.Second})
+		assert.ErrorIs(t, err, broker.ErrInvalidArgument)
+		assert.Equal(t, 1, turns)
 		assert.Equal(t, []string{"m"}, group(b).Members)
 	})
 }

@@ -48,10 +48,7 @@ func TestContext_EndsCallsInAnOutage(t *testing.T) {
 				"WaitIdle": func(ctx context.Context) error { return b.WaitIdle(ctx, "t", "g") },
 				"Next":     func(ctx context.Context) error { return errorOf(member.Next(ctx, nil, 1)) },
 				"Consume": func(ctx context.Context) error {
-					for _, err := range b.Consume(ctx, "t", "g", event.ConsumeOptions{}) {
-						return err
-					}
-					return nil
+					return b.Consume(ctx, "t", "g", acknowledge, event.ConsumeOptions{})
 				},
 			})
 		})

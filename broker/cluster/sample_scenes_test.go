@@ -67,10 +67,8 @@ func services(t *testing.T, w *world) {
 	require.Len(t, must(b.Failures("t", "served")), 2)
 
 	loop := event.ConsumeOptions{Member: "loop", Timeout: time.Second}
-	for batch, err := range b.ConsumeBatches(ctx, "t", "looped", loop, event.BatchOptions{Wait: time.Millisecond}) {
-		require.NoError(t, err)
-		batch.Ack()
-	}
+	handler := func(context.Context, event.Batch) error { return nil }
+	require.NoError(t, b.ConsumeBatches(ctx, "t", "looped", handler, loop, event.BatchOptions{Wait: time.Millisecond}))
 	require.NoError(t, b.Close())
 }
 

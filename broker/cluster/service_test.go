@@ -36,9 +36,7 @@ func TestOutage_IsLoggedWithItsEnd(t *testing.T) {
 		"an idle service": func(t *testing.T, b *event.Broker) { serve(t, b, succeed) },
 		"an idle loop": func(t *testing.T, b *event.Broker) {
 			go func() {
-				for _, err := range b.Consume(t.Context(), "t", "g", event.ConsumeOptions{}) {
-					assert.ErrorIs(t, err, broker.ErrClosed)
-				}
+				assert.ErrorIs(t, b.Consume(t.Context(), "t", "g", acknowledge, event.ConsumeOptions{}), broker.ErrClosed)
 			}()
 		},
 		"workers whose calls fail": func(t *testing.T, b *event.Broker) {
@@ -118,9 +116,7 @@ func TestWithoutWaiting(t *testing.T) {
 		err := s.Drain(ctx)
 		require.NoError(t, err)
 		assert.Zero(t, group(b).Partitions[0].Lag+group(b).Partitions[1].Lag)
-		for _, err := range b.Consume(ctx, "t", "g", event.ConsumeOptions{Timeout: time.Second}) {
-			require.NoError(t, err)
-		}
+		require.NoError(t, b.Consume(ctx, "t", "g", acknowledge, event.ConsumeOptions{Timeout: time.Second}))
 
 		w.down.Store(true)
 		began := time.Now()
@@ -131,3 +127,5 @@ func TestWithoutWaiting(t *testing.T) {
 		assert.Zero(t, time.Since(began))
 	})
 }
+
+func acknowledge(context.Context, *event.HeldRecord) error { return nil }

@@ -69,14 +69,12 @@ func (c *churn) serve() {
 	s.Stop(ctx)
 }
 
-// loop runs a loop until its body fails, panics, ends its goroutine or leaves it.
+// loop runs a loop until its handler fails, panics or ends its goroutine.
 func (c *churn) loop() {
 	defer func() { _ = recover() }()
 	options := ConsumeOptions{Backoff: churnBackoff, Timeout: 10 * time.Millisecond}
-	for r, err := range c.Consume(context.Background(), "t", "g", options) {
-		if !assert.NoError(c.t, err) || c.handle(context.Background(), r) != nil {
-			return
-		}
+	if err := c.Consume(context.Background(), "t", "g", c.handle, options); err != nil {
+		assert.ErrorIs(c.t, err, errNo)
 	}
 }
 

@@ -210,22 +210,23 @@ func ExampleBroker_Consume() {
 
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
-	for record, err := range b.Consume(ctx, "orders", "billing", event.ConsumeOptions{}) {
-		if err != nil {
-			panic(err)
-		}
+	err := b.Consume(ctx, "orders", "billing", func(_ context.Context, record *event.HeldRecord) error {
 		if record.Attempt == 1 {
-			record.RetryBecause("the bank does not answer")
-			continue
+			record.RetryBecause("the bank does not answer") // a returned error would also end the loop
+			return nil
 		}
 		fmt.Println("billed", record.Payload, "in attempt", record.Attempt)
 		stop() // ends the loop after this record
+		return nil
+	}, event.ConsumeOptions{})
+	if err != nil {
+		panic(err)
 	}
 	// Output: billed book in attempt 2
 }
 
 // A batch suits one transaction of a database. It has at most one record of each key.
-func ExampleBroker_ConsumeBatches() {
+func ExampleBroker_ServeBatches() {
 	ctx := context.Background()
 	b, _ := eventbroker.At(ctx, "memory:", eventbroker.Options{})
 	defer b.Close()
@@ -233,16 +234,12 @@ func ExampleBroker_ConsumeBatches() {
 	b.Send(ctx, "orders", "book", event.SendOptions{Key: "ann"})
 	b.Send(ctx, "orders", "pen", event.SendOptions{Key: "bob"})
 
-	ctx, stop := context.WithCancel(ctx)
-	defer stop()
-	for batch, err := range b.ConsumeBatches(ctx, "orders", "billing", event.ConsumeOptions{}, event.BatchOptions{}) {
-		if err != nil {
-			panic(err)
-		}
-		if _, err := fmt.Println("billed", len(batch), "orders"); err != nil {
-			batch.RetryBecause(err.Error())
-		}
-		stop()
+	billing, _ := b.ServeBatches("orders", "billing", func(_ context.Context, batch event.Batch) error {
+		_, err := fmt.Println("billed", len(batch), "orders")
+		return err // after an error, the records come again one by one
+	}, event.ServeOptions{}, event.BatchOptions{Size: 500})
+	if err := billing.Drain(ctx); err != nil {
+		panic(err)
 	}
 	// Output: billed 2 orders
 }

@@ -46,7 +46,7 @@ func TestService_LogsTheKeyAndTheIDOfAFailedAttempt(t *testing.T) {
 				<-ctx.Done()
 			}
 			return errNo
-		}, ServeOptions{MaxAttempts: 2, HandlerTimeout: time.Second, Order: order})
+		}, ServeOptions{MaxAttempts: 2, HandlerTimeout: time.Second, Order: order, NoJitter: true})
 		must(b.Send(t.Context(), "t", "x", SendOptions{Key: "ann\n", ID: "order 17"}))
 		require.NoError(t, b.WaitIdle(t.Context(), "t", "g"))
 		must(b.Send(t.Context(), "t", "x", SendOptions{Key: strings.Repeat("k", 300)}))

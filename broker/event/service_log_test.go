@@ -58,7 +58,7 @@ func TestLog_SumsUpAnOutage(t *testing.T) {
 		_, err := b.Send(t.Context(), "t", "another cause", SendOptions{})
 		require.NoError(t, err)
 		handler := func(_ context.Context, r *HeldRecord) error { panic(r.Payload + r.Key()) }
-		s := serve(t, b, handler, ServeOptions{Order: ByKey, MaxAttempts: 3, Backoff: time.Minute})
+		s := serve(t, b, handler, ServeOptions{Order: ByKey, MaxAttempts: 3, Backoff: time.Minute, NoJitter: true})
 		time.Sleep(10 * time.Second)
 		synctest.Wait()
 		assert.Equal(t, 102, strings.Count(text.String(), "then=retry"))
@@ -77,10 +77,9 @@ func TestLog_SumsUpAnOutage(t *testing.T) {
 func TestLog_ALoopSumsUpBeforeItEnds(t *testing.T) {
 	text := logged(t)
 	bubble.Test(t, func(t *testing.T) {
-		for r, err := range newKeys(t, 1007).Consume(t.Context(), "t", "g", ConsumeOptions{Timeout: time.Second}) {
-			require.NoError(t, err)
-			r.RejectBecause("no")
-		}
+		require.NoError(t, newKeys(t, 1007).Consume(t.Context(), "t", "g", func(context.Context, *HeldRecord) error {
+			return ErrReject
+		}, ConsumeOptions{Timeout: time.Second}))
 	})
 	assert.Equal(t, 1000, strings.Count(text.String(), "new dead letter"))
 	assert.Contains(t, text.String(), "lines=7 dead_letters=7\n")
@@ -126,16 +125,15 @@ func TestLog_HasOneLineForTheRetryOfABatch(t *testing.T) {
 	text := logged(t)
 	bubble.Test(t, func(t *testing.T) {
 		o := ConsumeOptions{Order: ByKey}
-		for batch, err := range newKeys(t, 3).ConsumeBatches(t.Context(), "t", "g", o, BatchOptions{}) {
-			require.NoError(t, err)
+		assert.ErrorIs(t, newKeys(t, 3).ConsumeBatches(t.Context(), "t", "g", func(_ context.Context, batch Batch) error {
 			if batch[0].Attempt == 2 {
-				batch.RetryBecause("the loop ends")
-				break
+				return errNo
 			}
 			batch[0].Ack()
 			batch.RetryBecause("no stock")
 			batch.RetryBecause("repeated")
-		}
+			return nil
+		}, o, BatchOptions{}), errNo)
 	})
 	assert.Equal(t, 1, strings.Count(text.String(), "\n"), text.String())
 	assert.Regexp(t, `handler failed.* offset=1 .* error="no stock"`, text.String())
@@ -181,14 +179,14 @@ func TestLog_WarnsOfTheRetryOfAnEarlierBatch(t *testing.T) {
 	text := logged(t)
 	var earlier Batch
 	o := ConsumeOptions{Order: ByKey}
-	for batch, err := range newKeys(t, 4).ConsumeBatches(t.Context(), "t", "g", o, BatchOptions{Size: 2}) {
-		require.NoError(t, err)
+	assert.ErrorIs(t, newKeys(t, 4).ConsumeBatches(t.Context(), "t", "g", func(_ context.Context, batch Batch) error {
 		if earlier != nil {
 			earlier.RetryBecause("no stock")
-			break
+			return errNo
 		}
 		earlier = slices.Clone(batch)
-	}
+		return nil
+	}, o, BatchOptions{Size: 2}), errNo)
 	assert.Regexp(t, `a record is settled too late.* reason="no stock"`, text.String())
 }
 

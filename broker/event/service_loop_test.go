@@ -1,6 +1,7 @@
 package event
 
 import (
+	"cmp"
 	"context"
 	"runtime"
 	"testing"
@@ -13,58 +14,88 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
-// What happens to the record when the body of the loop ends.
-func TestConsume_EndOfTheBody(t *testing.T) {
+// What happens to the record and to the loop when the handler ends.
+func TestConsume_EndOfTheHandler(t *testing.T) {
+	logged(t)
 	for name, tc := range map[string]struct {
-		body    func(*HeldRecord, context.CancelFunc) (leaves bool)
-		attempt int // with which the record is delivered again; 0 if it was acknowledged
+		handler func(*HeldRecord) error
+		attempt int // with which the record is delivered again; 0 if it is gone
+		end     any // the result of Consume, or its panic
 	}{
-		"end":                      {func(*HeldRecord, context.CancelFunc) bool { return false }, 0},
-		"break":                    {func(*HeldRecord, context.CancelFunc) bool { return true }, 1},
-		"ack, then break":          {func(r *HeldRecord, _ context.CancelFunc) bool { return r.Ack() }, 0},
-		"panic":                    {func(*HeldRecord, context.CancelFunc) bool { panic("oh") }, 2},
-		"retry, then end":          {func(r *HeldRecord, _ context.CancelFunc) bool { return !r.Retry() }, 2},
-		"release, then break":      {func(r *HeldRecord, _ context.CancelFunc) bool { return r.Release(time.Hour) }, 1},
-		"a negative back-off is 0": {func(r *HeldRecord, _ context.CancelFunc) bool { return r.RetryAfter(-1) }, 2},
-		"end, but cancelled": {func(_ *HeldRecord, cancel context.CancelFunc) bool {
-			cancel()
-			return false
-		}, 0},
-		"goexit": {func(*HeldRecord, context.CancelFunc) bool {
+		"nil":       {func(*HeldRecord) error { return nil }, 0, nil},
+		"error":     {func(*HeldRecord) error { return errNo }, 2, errNo},
+		"rejection": {func(*HeldRecord) error { return ErrReject }, 0, nil},
+		"panic":     {func(*HeldRecord) error { panic("oh") }, 2, "oh"},
+		"ack, then error": {func(r *HeldRecord) error {
+			r.Ack()
+			return errNo
+		}, 0, errNo},
+		"a negative back-off is 0": {func(r *HeldRecord) error {
+			r.RetryAfter(-1)
+			return nil
+		}, 2, nil},
+		"goexit": {func(*HeldRecord) error {
 			runtime.Goexit()
-			return false
-		}, 1},
+			return nil
+		}, 1, nil},
 	} {
 		t.Run(name, func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
 				b := newTopic(t, 1)
-				cause := make(chan any)
+				end := make(chan any)
 				go func() {
-					defer func() { cause <- recover() }()
+					var err error
+					defer func() { end <- cmp.Or[any](recover(), err) }()
 					ctx, cancel := context.WithCancel(t.Context())
 					defer cancel()
-					for r, err := range b.Consume(ctx, "t", "g", ConsumeOptions{Timeout: time.Millisecond}) {
-						assert.NoError(t, err)
-						if tc.body(r, cancel) {
-							break
-						}
-					}
+					err = b.Consume(ctx, "t", "g", func(_ context.Context, r *HeldRecord) error {
+						cancel()
+						return tc.handler(r)
+					}, ConsumeOptions{})
 				}()
-				if name == "panic" {
-					assert.Equal(t, "oh", <-cause, "the panic continues")
-				} else {
-					assert.Nil(t, <-cause)
-				}
+				assert.Equal(t, tc.end, <-end)
 				attempt := 0
-				for r, err := range b.Consume(t.Context(), "t", "g", ConsumeOptions{Timeout: MaxWait}) {
-					assert.NoError(t, err)
+				require.NoError(t, b.Consume(t.Context(), "t", "g", func(_ context.Context, r *HeldRecord) error {
 					attempt = r.Attempt
-				}
+					return nil
+				}, ConsumeOptions{Timeout: MaxWait}))
 				assert.Equal(t, tc.attempt, attempt)
 			})
 		})
 	}
 }
+
+// SV-33.
+func TestConsume_GoesOnAfterARejection(t *testing.T) {
+	logged(t)
+	b := newTopic(t, 2)
+	require.NoError(t, b.Consume(t.Context(), "t", "g", func(context.Context, *HeldRecord) error { return ErrReject },
+		ConsumeOptions{Timeout: time.Millisecond}))
+	assert.Len(t, failures(t, b), 2)
+}
+
+// SV-11. A signal must not cancel the handler's transaction.
+func TestConsume_TheHandlersContextEndsOnlyAtItsTimeLimit(t *testing.T) {
+	logged(t)
+	bubble.Test(t, func(t *testing.T) {
+		type key struct{}
+		loop, cancel := context.WithCancel(context.WithValue(t.Context(), key{}, "value"))
+		began := time.Now()
+		err := newTopic(t, 1).Consume(loop, "t", "g", func(ctx context.Context, _ *HeldRecord) error {
+			assert.Equal(t, "value", ctx.Value(key{}))
+			derived, stop := context.WithCancel(ctx)
+			defer stop()
+			cancel()
+			<-derived.Done()
+			assert.ErrorIs(t, context.Cause(derived), broker.ErrTimedOut)
+			return ctx.Err()
+		}, ConsumeOptions{HandlerTimeout: time.Minute})
+		assert.Equal(t, time.Minute, time.Since(began))
+		assert.ErrorIs(t, err, broker.ErrTimedOut)
+	})
+}
+
+func acknowledge(context.Context, *HeldRecord) error { return nil }
 
 // The loop ends with an error when it can get no more records.
 func TestConsume_Errors(t *testing.T) {
@@ -80,13 +111,7 @@ func TestConsume_Errors(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
 				b := newTopic(t, 1)
 				time.AfterFunc(time.Second, func() { tc.event(b) })
-				var errs []error
-				for _, err := range b.Consume(t.Context(), "t", "g", ConsumeOptions{}) {
-					errs = append(errs, err)
-				}
-				require.Len(t, errs, 2)
-				assert.NoError(t, errs[0])
-				assert.ErrorIs(t, errs[1], tc.want)
+				assert.ErrorIs(t, b.Consume(t.Context(), "t", "g", acknowledge, ConsumeOptions{}), tc.want)
 			})
 		})
 	}
@@ -97,15 +122,12 @@ func TestConsume_Errors(t *testing.T) {
 		"member":       {Member: "ö"},
 	}
 	for argument, o := range refused {
-		for _, err := range b.Consume(t.Context(), "t", "g", o) {
-			assert.Equal(t, argument, argumentOf(err))
-		}
+		assert.Equal(t, argument, argumentOf(b.Consume(t.Context(), "t", "g", acknowledge, o)))
 	}
+	assert.Equal(t, "handler", argumentOf(b.Consume(t.Context(), "t", "g", nil, ConsumeOptions{})))
 	_ = b.Close()
 	for argument, o := range refused {
-		for _, err := range b.Consume(t.Context(), "t", "g", o) {
-			assert.ErrorIs(t, err, broker.ErrClosed, argument)
-		}
+		assert.ErrorIs(t, b.Consume(t.Context(), "t", "g", acknowledge, o), broker.ErrClosed, argument)
 	}
 }
 
@@ -117,9 +139,9 @@ func TestConsume_DeliversNothingAfterItsContextHasEnded(t *testing.T) {
 			cancel()
 			_, _ = b.Publish("t", 0, "too late")
 		})
-		for r, err := range b.Consume(ctx, "t", "g", ConsumeOptions{}) {
-			require.NoError(t, err)
+		require.NoError(t, b.Consume(ctx, "t", "g", func(_ context.Context, r *HeldRecord) error {
 			assert.Equal(t, "x", r.Payload)
-		}
+			return nil
+		}, ConsumeOptions{}))
 	})
 }

@@ -61,9 +61,9 @@ func TestConsume_APanicHasItsPlace(t *testing.T) {
 	logged(t)
 	b := newTopic(t, 1)
 	assert.Panics(t, func() {
-		for range b.Consume(t.Context(), "t", "g", ConsumeOptions{MaxAttempts: 1}) {
-			_ = panicWithCause()
-		}
+		_ = b.Consume(t.Context(), "t", "g", func(context.Context, *HeldRecord) error {
+			return panicWithCause()
+		}, ConsumeOptions{MaxAttempts: 1})
 	})
 	assert.Regexp(t, reasonOfPanic, failures(t, b)[0].Reason)
 }

@@ -13,7 +13,8 @@ import (
 // That is the same as calling [HeldRecord.RejectBecause] with the text of the whole error, and returning nil. So the
 // handler has not failed: OnError is not called, and [Service.WaitIdle] does not return the error.
 //
-// The body of a loop returns no error, so it must call RejectBecause itself.
+// It does not end a loop. If a [BatchHandler] returns it for several records, that is the same as [Batch.RetryBecause]:
+// they come again one by one, and only a record for which it is then returned becomes a dead letter.
 var ErrReject = errors.New("rejected")
 
 // mostWrapped is how many errors isRejection visits. It is above longestChain, because joined errors count, too.

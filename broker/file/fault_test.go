@@ -46,10 +46,7 @@ func TestStoppedHolder_ErrorsMatchTheirContext(t *testing.T) {
 	c.options.Timeout = time.Millisecond
 	ended, cancel := context.WithCancel(t.Context())
 	cancel()
-	var last error
-	for _, err := range b.Consume(ended, "t", "g", event.ConsumeOptions{}) {
-		last = err
-	}
+	last := b.Consume(ended, "t", "g", func(context.Context, *event.HeldRecord) error { return nil }, event.ConsumeOptions{})
 	assert.ErrorIs(t, last, broker.ErrTimedOut)
 	assert.ErrorIs(t, last, context.Canceled)
 }

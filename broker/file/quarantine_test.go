@@ -167,12 +167,12 @@ func TestQuarantine_AMemberWithoutOtherWorkFails(t *testing.T) {
 	}
 	b := openQuietly(t, damagedFile(t, 1, event.ByPartition, fill(1)))
 	handled := 0
-	var err error
-	for _, err = range b.Consume(t.Context(), "t", "g", event.ConsumeOptions{}) {
+	err := b.Consume(t.Context(), "t", "g", func(context.Context, *event.HeldRecord) error {
 		handled++
-	}
+		return nil
+	}, event.ConsumeOptions{})
 	require.ErrorIs(t, err, broker.ErrDamaged)
-	assert.EqualValues(t, handled-1, must(b.Describe("t")).Groups[0].Partitions[0].Committed,
+	assert.EqualValues(t, handled, must(b.Describe("t")).Groups[0].Partitions[0].Committed,
 		"the last record before the block is acknowledged")
 
 	b = openQuietly(t, damagedFile(t, 2, event.ByPartition, fill(2)))
@@ -204,11 +204,9 @@ func TestQuarantine_ALoopWaitsUntilItsTimeout(t *testing.T) {
 	defer slog.SetDefault(slog.Default())
 	slog.SetDefault(slog.New(slog.DiscardHandler))
 	must(b.JoinWith("t", "g", "z", event.Rules{}))
-	consume := func() (err error) {
+	consume := func() error {
 		o := event.ConsumeOptions{Member: "a", Timeout: time.Millisecond}
-		for _, err = range b.Consume(t.Context(), "t", "g", o) { //nolint:revive // only the last error counts
-		}
-		return err
+		return b.Consume(t.Context(), "t", "g", func(context.Context, *event.HeldRecord) error { return nil }, o)
 	}
 	require.NoError(t, consume(), "the group still has sound records")
 	must(b.Leave("t", "g", "z"))

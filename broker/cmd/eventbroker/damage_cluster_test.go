@@ -1,6 +1,7 @@
 package main
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
 	"log/slog"
@@ -96,8 +97,7 @@ func TestCluster_ALostPage(t *testing.T) {
 	_, err = b.Leave("orders", "billing", "m")
 	require.NoError(t, err)
 	o := event.ConsumeOptions{Timeout: time.Millisecond}
-	for _, err = range b.Consume(t.Context(), "orders", "billing", o) { //nolint:revive // only the last error counts
-	}
+	err = b.Consume(t.Context(), "orders", "billing", func(context.Context, *event.HeldRecord) error { return nil }, o)
 	assert.ErrorContains(t, err, advice)
 	assert.Regexp(t, `(?s)DAMAGED: .*The cluster's storage is damaged.* eventbroker check nats:///shop\n`,
 		ok(t, "status", address))

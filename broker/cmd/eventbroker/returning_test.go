@@ -1,7 +1,10 @@
 package main
 
 import (
+	"context"
+	"runtime"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -19,11 +22,14 @@ func TestStatus_ShowsEachRecordThatKeepsEndingItsWorker(t *testing.T) {
 	for range 3 {
 		b, err := eventbroker.At(t.Context(), f.home, eventbroker.Options{})
 		require.NoError(t, err)
-		loop := b.ConsumeBatches(t.Context(), "orders", "billing", event.ConsumeOptions{}, event.BatchOptions{})
-		for _, err := range loop {
-			require.NoError(t, err)
-			break
-		}
+		var worker sync.WaitGroup
+		worker.Go(func() {
+			assert.NoError(t, b.ConsumeBatches(t.Context(), "orders", "billing", func(context.Context, event.Batch) error {
+				runtime.Goexit()
+				return nil
+			}, event.ConsumeOptions{}, event.BatchOptions{}))
+		})
+		worker.Wait()
 		require.NoError(t, b.Close())
 	}
 

@@ -41,7 +41,7 @@ func TestBatch_KeepsItsRecordsAndItsDeadlineAcrossSlices(t *testing.T) {
 		m.add(5)
 		assert.Equal(t, []int64{4, 5, 6, 7}, deliveriesOf(nextSlice(s, 1, 4)))
 		assert.Equal(t, []string{"ack 1", "ack 2", "ack 3"}, m.takeSettled())
-		assert.EqualValues(t, 4, s.Batch(4)[3].BatchNumber())
+		assert.EqualValues(t, 4, s.Batch(4)[3].head().Delivery)
 	})
 }
 
@@ -159,8 +159,8 @@ func TestBatch_EndsItsWaitForARecordThatCannotJoin(t *testing.T) {
 func TestBatch_TheEarliestDeadlineComesFirst(t *testing.T) {
 	withRig(t, Options{Loop: true}, func(t *testing.T, r rig) {
 		r.state.locked(func() {
-			r.batches.keepPartial(&partialBatch{records: []Record{{Delivery: 3}}, until: time.Now().Add(time.Hour)})
-			r.batches.keepPartial(&partialBatch{records: []Record{{Delivery: 4}}, until: time.Now().Add(time.Minute)})
+			r.batches.keepPartial(&partialBatch{records: []Record{{Delivery: 3}}, isEnded: true, until: time.Now().Add(time.Hour)})
+			r.batches.keepPartial(&partialBatch{records: []Record{{Delivery: 4}}, isEnded: true, until: time.Now().Add(time.Minute)})
 		})
 		assert.Equal(t, []int64{4}, deliveriesOf(nextSlice(r.Service, 0, 2)))
 		assert.Equal(t, time.Hour, took(func() { r.Ready(t.Context()) }), "the deadline of a batch that is gone")
@@ -190,5 +190,31 @@ func TestBatch_EndsTheLoopIfItsSettlementFindsDamage(t *testing.T) {
 		r.m.fails("settle batch", broker.ErrDamaged)
 		assert.Nil(t, r.Finish(1, Ack, ""))
 		assert.False(t, r.Running())
+	})
+}
+
+// SV-20.
+func TestBatch_AsksOnceForABacklog(t *testing.T) {
+	withRig(t, Options{Loop: true}, func(t *testing.T, r rig) {
+		r.m.set(func() { r.m.backlog.Partitions = []Partition{{Lag: 3, InFlight: 1}} })
+		take := func(offset int64) time.Duration {
+			r.m.records <- Record{Offset: offset, Delivery: offset + 1, Attempt: 1}
+			return took(func() { require.Len(t, r.NextBatch(1, offset, 2, time.Hour, Forever, Forever).Batch, 1) })
+		}
+		assert.Zero(t, take(0))
+		r.m.set(func() { r.m.backlog.Partitions[0].Lag = 1 })
+		assert.Zero(t, take(1)+take(2))
+		assert.Len(t, r.m.made("backlog"), 1)
+		assert.Equal(t, time.Hour, take(3), "a later record")
+	})
+}
+
+// SV-20.
+func TestBatch_StillWaitsIfARecordHasOnlyJustArrived(t *testing.T) {
+	withRig(t, Options{Loop: true}, func(t *testing.T, r rig) {
+		r.m.set(func() { r.m.backlog.Partitions = []Partition{{Lag: 2, InFlight: 1}} })
+		r.m.add(1)
+		r.m.during("backlog", func() { r.m.records <- Record{Delivery: 2, Attempt: 1} })
+		assert.Equal(t, time.Hour, took(func() { assert.Len(t, r.NextBatch(1, 0, 3, time.Hour, Forever, Forever).Batch, 2) }))
 	})
 }

@@ -34,7 +34,14 @@ const (
 	Ignored      Verdict = iota // the record was revoked before, so its handler has not failed
 	Counted                     // the failure counts, but is not the first
 	CountedFirst                // the failure that WaitIdle will return
+
+	// Shared is added to Counted or CountedFirst if a batch of several records has failed. No record is known to be at
+	// fault, so on_error must not be called.
+	Shared Verdict = 4
 )
+
+// CallsOnError reports whether the binding must pass the failure to on_error, if the service has that option.
+func (v Verdict) CallsOnError() bool { return v == Counted || v == CountedFirst }
 
 // failures keeps the first failure for [Service.WaitIdle], which may return it only when its entry is logged.
 // Otherwise the program might exit without that entry. The state's lock guards it.
@@ -82,7 +89,7 @@ func (st *state) finishFailure(f *Failure) {
 // still holds it until it calls [Service.Next], so that a stop does not return before the entry is logged. The
 // reason is for a dead letter.
 //
-// With Options.OnError, there is no entry, and only Next settles the record.
+// With Options.OnError, there is no entry, and only Next settles the record, unless the verdict has [Shared].
 func (s *Service) FailHandler(number int64, err error, reason string) (Verdict, *notice.Entry) {
 	s.state.mu.Lock()
 	d := s.state.holdings.held.find(number)
@@ -94,34 +101,39 @@ func (s *Service) FailHandler(number int64, err error, reason string) (Verdict, 
 	s.state.failures.begin()
 	// The time limit must not fail the attempt again while the settlement is on its way. But on_error is the user's
 	// code, and may hang, too.
-	d.returned = !s.options.OnError
-	if s.options.OnError && s.options.HandlerTimeout != 0 {
+	callsOnError := s.options.OnError && !d.isShared()
+	d.returned = !callsOnError
+	if callsOnError && s.options.HandlerTimeout != 0 {
 		d.began = s.state.now() // on_error has a limit of its own
 	}
 	s.state.mu.Unlock()
 
+	first := d
 	var result Result
-	if s.options.OnError {
+	if callsOnError {
 		result = s.settler.check(s.state.taking, d) // only asks, because on_error may settle the record itself
 	} else {
-		result = s.settler.settle(s.state.taking, d, Fail, 0, reason)
+		first, result = s.settler.fail(d, reason)
 	}
 	verdict := Ignored
 	s.state.locked(func() {
 		s.state.endCall()
-		d.handled = result == late || !s.options.OnError
+		d.handled = result == late || !callsOnError
 		// The lock was free during the call, so the time limit or another report may have counted this attempt.
 		if result == late || s.state.holdings.held.find(number) != d || d.failure != nil {
 			s.state.failures.end()
 			return
 		}
-		d.failure = &Failure{Err: err, topic: s.group.Topic, record: &d.Record, reason: reason}
+		d.failure = &Failure{Err: err, topic: s.group.Topic, record: &first.Record, reason: reason}
 		verdict = s.state.failures.count(d.failure)
 	})
-	if verdict == Ignored || s.options.OnError {
+	if verdict == Ignored || callsOnError {
 		return verdict, nil
 	}
-	return verdict, s.reporter.describeFailure(d, result, err, reason)
+	if d.isShared() {
+		verdict += Shared
+	}
+	return verdict, s.reporter.describeFailure(first, result, err, reason)
 }
 
 // settleReported settles a failure that the binding has reported itself.
@@ -185,8 +197,7 @@ func (s *Service) FailWorker(number int64, err error) (entry *notice.Entry) {
 		if crash := (&Crash{err}); s.state.life.fail(crash) {
 			entry = s.group.describeEnd(crash)
 		}
-		s.limits.removeOverdue(number)
-		s.state.drop(number) // leaving gives it back
+		s.dropBatch(number) // leaving gives it back
 		if number == CallbackThread {
 			s.state.endCallback()
 			s.state.callbacks.done = true

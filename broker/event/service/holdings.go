@@ -21,14 +21,20 @@ type holdings struct {
 	forgetsLate bool // Options.ForgetLate
 }
 
-// deliveries is a list, because a search among a few workers is faster than a map.
+// deliveries is a list, because a search among a few workers is faster than a map. The records of a batch follow its
+// head, and a search skips them.
 type deliveries []*Delivery
 
 func (list deliveries) indexOf(number int64) int {
-	return slices.IndexFunc(list, func(d *Delivery) bool { return d.Delivery == number })
+	for i := 0; i < len(list); i += max(len(list[i].batch), 1) {
+		if list[i].Delivery == number {
+			return i
+		}
+	}
+	return -1
 }
 
-// find returns the delivery with this number, or nil.
+// find returns the single record or the head with this number, or nil.
 func (list deliveries) find(number int64) *Delivery {
 	if i := list.indexOf(number); i >= 0 {
 		return list[i]
@@ -36,13 +42,18 @@ func (list deliveries) find(number int64) *Delivery {
 	return nil
 }
 
-// remove removes the delivery with this number, and returns it or nil.
+// remove removes the single record or the batch with this number, and returns the same as find.
 func (list *deliveries) remove(number int64) (d *Delivery) {
 	if i := list.indexOf(number); i >= 0 {
 		d = (*list)[i]
-		*list = slices.Delete(*list, i, i+1)
+		*list = slices.Delete(*list, i, i+max(len(d.batch), 1))
 	}
 	return d
+}
+
+// heads returns the deliveries that stand for a handler.
+func heads(list []*Delivery) []*Delivery {
+	return slices.DeleteFunc(list, func(d *Delivery) bool { return !d.isHead() })
 }
 
 // beginCall keeps the service from leaving until [state.endCall].
@@ -59,7 +70,8 @@ func (h *holdings) isForgotten(d *Delivery) bool { return h.forgetsLate && d.lat
 
 // handling returns the deliveries whose handlers are running, sorted by partition.
 func (h *holdings) handling() []*Delivery {
-	handling := slices.DeleteFunc(slices.Clone(h.held), func(d *Delivery) bool { return d.handled || h.isForgotten(d) })
+	isOver := func(d *Delivery) bool { return d.head().handled || h.isForgotten(d) }
+	handling := slices.DeleteFunc(slices.Clone(h.held), isOver)
 	slices.SortFunc(handling, func(a, b *Delivery) int {
 		return cmp.Or(cmp.Compare(a.Partition, b.Partition), cmp.Compare(a.Delivery, b.Delivery))
 	})
@@ -68,14 +80,14 @@ func (h *holdings) handling() []*Delivery {
 
 // haveAllStopped reports whether each running handler has itself stopped the service, and no call is in progress.
 func (h *holdings) haveAllStopped() bool {
-	return h.calls == 0 && !slices.ContainsFunc(h.handling(), func(d *Delivery) bool { return !d.stopping })
+	return h.calls == 0 && !slices.ContainsFunc(h.handling(), func(d *Delivery) bool { return !d.head().stopping })
 }
 
-// beginScan returns the deliveries to check for a revocation. It misses the records that workers have taken but do not
+// beginScan returns the handlers to check for a revocation. It misses the records that workers have taken but do not
 // hold yet, so [Service.hold] checks these if scans has risen.
 func (h *holdings) beginScan() []*Delivery {
 	h.scans++
-	return h.handling()
+	return slices.DeleteFunc(heads(slices.Clone(h.held)), func(d *Delivery) bool { return d.handled || h.isForgotten(d) })
 }
 
 // endCall wakes a stop that waits for the call. The caller holds the lock.
@@ -86,7 +98,7 @@ func (st *state) endCall() {
 	}
 }
 
-// drop removes a delivery from held, and cancels its handler. It returns nil if the delivery is late or not held. The
+// drop removes a record or batch from held, and cancels its handler. It returns nil if that is late or not held. The
 // caller holds the lock, and calls update later.
 func (st *state) drop(number int64) *Delivery {
 	d := st.holdings.held.remove(number)
@@ -109,7 +121,7 @@ func (st *state) markLate(exceptStopping bool) (result Stopped) {
 		if st.holdings.calls > 0 {
 			return false
 		}
-		isSpared := func(d *Delivery) bool { return exceptStopping && d.stopping }
+		isSpared := func(d *Delivery) bool { return exceptStopping && d.head().stopping }
 		result.Late = slices.DeleteFunc(st.holdings.handling(), isSpared)
 		for _, d := range result.Late {
 			d.late.Store(true)

@@ -45,7 +45,7 @@ func TestOverdue_TheGroupKnowsAHandlerUntilItReturns(t *testing.T) {
 			assert.Empty(t, r.reportedOverdue(), name)
 		})
 	}
-	withRig(t, Options{HandlerTimeout: time.Second}, func(t *testing.T, r rig) {
+	withRig(t, Options{MaxAttempts: 3, HandlerTimeout: time.Second}, func(t *testing.T, r rig) {
 		r.hang(1)
 		assert.Empty(t, r.m.made("overdue"), "only a service with retry_for tells its group")
 	})

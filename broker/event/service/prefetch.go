@@ -144,7 +144,7 @@ func (p *prefetcher) measure(done *Delivery, now time.Duration) {
 	o := p.options
 	finished := int(time.Duration(o.Workers) * p.roundTrip / max(now-done.began, 1))
 	fitting := min(finished, maxAheadBytes/max(len(done.Payload), 1))
-	p.amount = min(max(fitting, p.amount*7/8), p.amount+1, o.Prefetch, o.Workers*(maxBatch-1))
+	p.amount = min(max(fitting, p.amount*7/8), p.amount+1, o.Prefetch, o.Workers*(maxTaken-1))
 }
 
 // releaseStale turns the records that no handler may begin into settlements. The caller holds mu.
@@ -173,7 +173,7 @@ func (p *prefetcher) fetch(ctx context.Context, done *Delivery, taken *Record, t
 	if done != nil {
 		settlements = append(settlements, done.settlement(Ack))
 	}
-	more := min(max(p.amount-p.asked, 0), maxBatch-1)
+	more := min(max(p.amount-p.asked, 0), maxTaken-1)
 	p.asked += more
 	if timeout != 0 {
 		ctx = p.beginWait()

@@ -47,7 +47,7 @@ func (s *Service) logAwaited(ctx context.Context, started <-chan struct{}) {
 	if s.state.isOver() {
 		return
 	}
-	handling := s.state.holdings.handling()
+	handling := heads(s.state.holdings.handling())
 	for _, d := range handling[:min(len(handling), maxAwaitedLines)] {
 		took := (s.state.now() - d.began).Round(time.Millisecond)
 		e := s.reporter.describeRecord("run waits for a handler", &d.Record, slog.Duration("running", took))

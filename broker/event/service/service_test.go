@@ -29,7 +29,7 @@ func TestService_RefusesCallsBeforeItsJoinAndOfAnotherKind(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		loop := newRig(t, Options{Loop: true}, Group{Home: "file"})
 		assert.Equal(t, errNotJoined, loop.Next(1, 0, Forever, 0).Err)
-		assert.Equal(t, errNotJoined, loop.NextBatch(1, 0, 1, 0, Forever, 0).Err)
+		assert.Equal(t, Step{End: true}, loop.NextBatch(1, 0, 1, 0, Forever, 0))
 		assert.True(t, loop.TryNext(1, 0, Forever).WouldWait)
 		require.ErrorContains(t, loop.join().CheckWait(), "is a loop")
 		_, err := loop.NextCallback(0)
@@ -40,7 +40,6 @@ func TestService_RefusesCallsBeforeItsJoinAndOfAnotherKind(t *testing.T) {
 		assert.Equal(t, errNotJoined, err)
 		_, err = NewRun([]*Service{r.Service}, Caller{})
 		assert.Equal(t, errNotJoined, err)
-		assert.ErrorContains(t, r.CheckBatches(1, 0), "is not a loop")
 	})
 }
 

@@ -37,10 +37,68 @@ func (s *settler) settle(
 	return result
 }
 
+// settleAll is settle for all records of a handler, in one call. It returns the first record for which the settlement
+// has counted, and its result. Without such a record, the result is late if any record was revoked. With revokes, the
+// settlement is against the will of the worker.
+func (s *settler) settleAll(
+	ctx context.Context, head *Delivery, outcome Outcome, reason string, revokes bool,
+) (first *Delivery, result Result) {
+	first, result = head, settledBefore
+	var open []*Delivery
+	var list []Settlement
+	for _, d := range head.records() { // always in this order, so two calls cannot wait for each other
+		d.mu.Lock()
+		defer d.mu.Unlock()
+		switch {
+		case d.settled:
+		case d.revoked || d.late.Load():
+			result = late
+		default:
+			open = append(open, d)
+			list = append(list, Settlement{d.Partition, d.Delivery, outcome, 0, reason, d.isShared()})
+		}
+	}
+	results, err := s.sendAll(ctx, list)
+	for i, d := range slices.Backward(open) {
+		own := late // the member has left, or the broker is closed
+		if remote.IsOutage(err) {
+			own = unanswered
+		} else if err == nil {
+			own = results[i]
+		}
+		d.revoked = revokes || own == late
+		d.settled = !d.revoked
+		d.isAcked = d.settled && outcome == Ack
+		if own != late || result == settledBefore {
+			first, result = d, own
+		}
+	}
+	return first, result
+}
+
+// revokeAll is revoke for all records of a handler. Its results are those of settleAll.
+func (s *settler) revokeAll(head *Delivery, outcome Outcome, reason string, cause error) (*Delivery, Result) {
+	if !head.isShared() {
+		return head, s.revoke(head, outcome, reason, cause)
+	}
+	defer head.cancel(cause)
+	return s.settleAll(s.state.taking, head, outcome, reason, true)
+}
+
+// fail settles the records of a handler that has failed. Its results are those of settleAll.
+func (s *settler) fail(head *Delivery, reason string) (*Delivery, Result) {
+	if !head.isShared() {
+		return head, s.settle(s.state.taking, head, Fail, 0, reason)
+	}
+	return s.settleAll(s.state.taking, head, Fail, reason, false)
+}
+
 // revoke ends the delivery against the will of its worker. Only then does it cancel the handler; otherwise
-// a handler that returns because of that could acknowledge the record.
+// a handler that returns because of that could acknowledge the record. So it cancels no handler with other records.
 func (s *settler) revoke(d *Delivery, outcome Outcome, reason string, cause error) Result {
-	defer d.cancel(cause)
+	if !d.isShared() {
+		defer d.cancel(cause)
+	}
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if d.settled {
@@ -50,7 +108,7 @@ func (s *settler) revoke(d *Delivery, outcome Outcome, reason string, cause erro
 	if d.late.Load() {
 		return late
 	}
-	return s.send(s.state.taking, Settlement{d.Partition, d.Delivery, outcome, 0, reason, d.shared})
+	return s.send(s.state.taking, Settlement{d.Partition, d.Delivery, outcome, 0, reason, d.isShared()})
 }
 
 // check returns the result that a settlement would have, but never noRoom or deadLettered.
@@ -73,6 +131,32 @@ func (s *settler) check(ctx context.Context, d *Delivery) Result {
 		return late
 	}
 	return result
+}
+
+// checkAll is check for a handler. A batch is late if it has lost a record, and has none left in flight.
+func (s *settler) checkAll(ctx context.Context, head *Delivery) Result {
+	if !head.isShared() {
+		return s.check(ctx, head)
+	}
+	results, err := s.sendAll(ctx, questions(head.batch))
+	switch {
+	case remote.IsOutage(err):
+		return unanswered
+	case slices.Contains(results, settled):
+		return settled
+	case slices.ContainsFunc(head.batch, func(d *Delivery) bool { return !d.isSettled() }):
+		return late
+	}
+	return settledBefore
+}
+
+// questions returns the settlements that ask whether the records are in flight.
+func questions(batch []*Delivery) []Settlement {
+	list := make([]Settlement, len(batch))
+	for i, d := range batch {
+		list[i] = d.settlement(Keep)
+	}
+	return list
 }
 
 // send sends one settlement to the broker, and returns its result.
@@ -113,11 +197,7 @@ func (s *settler) checkMember(ctx context.Context) {
 
 // dropRevoked removes the records that were revoked while their batch waited.
 func (s *settler) dropRevoked(batch []*Delivery) []*Delivery {
-	questions := make([]Settlement, len(batch))
-	for i, d := range batch {
-		questions[i] = d.settlement(Keep)
-	}
-	results, err := s.sendAll(s.state.taking, questions)
+	results, err := s.sendAll(s.state.taking, questions(batch))
 	if err != nil && !remote.IsOutage(err) { // the next call reports it
 		return nil
 	}
@@ -138,7 +218,7 @@ scan:
 		handling := s.state.holdings.beginScan()
 		s.state.mu.Unlock()
 		for _, d := range handling {
-			switch s.check(context.Background(), d) {
+			switch s.checkAll(context.Background(), d) {
 			case unanswered:
 				continue scan
 			case late:

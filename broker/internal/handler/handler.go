@@ -5,7 +5,6 @@ import (
 	"bytes"
 	"fmt"
 	"runtime"
-	"runtime/debug"
 	"strconv"
 )
 
@@ -29,18 +28,6 @@ func GoroutineID() uint64 {
 	var trace [64]byte // begins with "goroutine 17 [running]:"
 	id, _ := strconv.ParseUint(string(bytes.Fields(trace[:runtime.Stack(trace[:], false)])[1]), 10, 64)
 	return id
-}
-
-// WaitingGoroutineID is [GoroutineID], but in an iterator of [iter.Pull] it returns the number of the
-// goroutine that has called Pull, because that goroutine usually waits for the iterator.
-func WaitingGoroutineID() uint64 {
-	_, creator, _ := bytes.Cut(debug.Stack(), []byte("\ncreated by iter.Pull"))
-	_, parent, _ := bytes.Cut(creator, []byte(" in goroutine "))
-	parent, _, _ = bytes.Cut(parent, []byte("\n"))
-	if id, err := strconv.ParseUint(string(parent), 10, 64); err == nil {
-		return id
-	}
-	return GoroutineID()
 }
 
 // OnStack reports whether the caller runs inside a handler, that is, whether the function

@@ -61,12 +61,11 @@ func startLoop(t *testing.T, h home, attempts chan<- int) (b *event.Broker, stop
 	ended := make(chan struct{})
 	go func() {
 		defer close(ended)
-		for batch, err := range b.ConsumeBatches(ctx, "t", "g", event.ConsumeOptions{}, event.BatchOptions{Size: 5}) {
-			if err == nil {
-				attempts <- batch[0].Attempt
-				<-t.Context().Done()
-			}
-		}
+		_ = b.ConsumeBatches(ctx, "t", "g", func(_ context.Context, batch event.Batch) error { // it fails after a kill
+			attempts <- batch[0].Attempt
+			<-t.Context().Done()
+			return nil
+		}, event.ConsumeOptions{}, event.BatchOptions{Size: 5})
 	}()
 	t.Cleanup(func() {
 		<-ended

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
+	"runtime"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -153,10 +154,15 @@ func (p *process) work(stage stage) {
 		name := fmt.Sprint("member-", p.members.Add(1))
 		p.names.Store(name, nil)
 		members.Go(func() {
-			switch err := run(stage, name); {
-			case errors.Is(err, errLeaves):
-				p.exit()
-			case p.life.Err() == nil && (p.serving.Err() == nil || err != nil):
+			hasLeft := true // unless run returns
+			defer func() {
+				if hasLeft {
+					p.exit()
+				}
+			}()
+			err := run(stage, name)
+			hasLeft = false
+			if p.life.Err() == nil && (p.serving.Err() == nil || err != nil) {
 				p.ledger.addEnd(stage, err)
 			}
 		})
@@ -183,33 +189,33 @@ func (p *process) serve(stage stage, name string) error {
 
 func (p *process) loop(stage stage, name string) error {
 	o := event.ConsumeOptions{Member: name, HandlerTimeout: p.timeout}
-	for r, err := range p.broker.Consume(p.serving, stage.topic(), stage.group(), o) {
-		if err != nil {
-			return err
-		}
-		if err := p.handle(p.life, stage, r); errors.Is(err, errLeaves) {
-			return err
-		} else if err != nil {
+	return p.broker.Consume(p.serving, stage.topic(), stage.group(), func(_ context.Context, r *event.HeldRecord) error {
+		if p.failsInLoop(stage, r) {
 			r.Retry()
 		}
-	}
-	return nil
+		return nil
+	}, o)
 }
 
 func (p *process) loopOverBatches(stage stage, name string) error {
 	o := event.ConsumeOptions{Member: name, HandlerTimeout: p.timeout}
 	size := event.BatchOptions{Size: 8, Wait: batchWait}
-	for batch, err := range p.broker.ConsumeBatches(p.serving, stage.topic(), stage.group(), o, size) {
-		if err != nil {
-			return err
-		}
-		if err := p.handle(p.life, stage, batch...); errors.Is(err, errLeaves) {
-			return err
-		} else if err != nil {
+	return p.broker.ConsumeBatches(p.serving, stage.topic(), stage.group(), func(_ context.Context, batch event.Batch) error {
+		if p.failsInLoop(stage, batch...) {
 			batch.Retry()
 		}
+		return nil
+	}, o, size)
+}
+
+// failsInLoop handles the records, and reports whether that has failed. It ends the goroutine in place of the break of
+// other languages, which gives the records back.
+func (p *process) failsInLoop(stage stage, records ...*event.HeldRecord) bool {
+	err := p.handle(p.life, stage, records...)
+	if errors.Is(err, errLeaves) {
+		runtime.Goexit()
 	}
-	return nil
+	return err != nil
 }
 
 // handle is the handler of a record or a batch. Like a plain function in Python, it runs on when ctx has ended.

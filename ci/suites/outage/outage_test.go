@@ -110,10 +110,11 @@ func TestKilledClient_LosesItsRecordAfterTheLease(t *testing.T) {
 
 	ctx, cancel := context.WithTimeout(t.Context(), longTimeout)
 	defer cancel()
-	for record, err := range r.connect().Consume(ctx, "t", "g", event.ConsumeOptions{Member: "b"}) {
-		require.NoError(t, err)
-		require.Equal(t, "held", record.Payload)
-		return
-	}
-	t.Fatal("the member of the killed client still owns the partition")
+	var payload string
+	require.NoError(t, r.connect().Consume(ctx, "t", "g", func(_ context.Context, record *event.HeldRecord) error {
+		payload = record.Payload
+		cancel()
+		return nil
+	}, event.ConsumeOptions{Member: "b"}))
+	require.Equal(t, "held", payload, "the member of the killed client still owns the partition")
 }

@@ -16,7 +16,7 @@ import (
 var idioms = map[string]string{
 	`\w+\.Append\w+`:                       "the call without Append, into the caller's slice",
 	`\w+\.Send\w*WithReceipts?`:            "the kit's send and send_many; Go's released result cannot say duplicate",
-	`Broker\.ConsumeBatches`:               "the option batches of consume, because the loop has another type",
+	`Broker\.(Serve|Consume)Batches`:       "the option batches of serve and consume, because the handler has another type",
 	`\w+Options\.NoJitter`:                 "jitter: false, because a bool in a struct cannot be omitted",
 	`CreateOptions\.Partitions`:            "the option partition_count",
 	`Broker\.Topic|Topic\.(Consumer|Name)`: "handles, which every language has and the surfaces with -handles use",

@@ -34,7 +34,7 @@ type stage struct {
 type scope struct {
 	ctx      context.Context
 	record   *event.HeldRecord
-	batch    event.Batch // of the record, in a loop over batches
+	batch    event.Batch // of the record, in a handler of batches
 	argument any
 
 	returnsError bool // the rule runs as the handler of a service
