@@ -27,7 +27,7 @@ type workerProbe struct {
 	observe func(worker)
 }
 
-// workerProbes has each value that is a default behind any constructor.
+// workerProbes has each value that is a default, and some that a binding might take for one.
 //
 // The probes measure back-offs by the attempt that reaches retry_for, because a back-off that a step ends counts in
 // full (SV-25). Attempts count, too, but would have to last ten seconds to change a result.
@@ -72,6 +72,9 @@ var workerPaths = []struct {
 	{"serve", "callbacks", object{
 		"member": "m", "on_assigned": object{"ret": true}, "on_revoked": object{"ret": true},
 	}},
+	{"serve", "batches", object{
+		"batches": list{2, 0}, "handler_timeout": day, "on_error": object{"ret": true},
+	}},
 	{"consume", "batches", object{"member": "m", "batches": list{2, 0}, "handler_timeout": day, "timeout": day}},
 }
 
@@ -82,7 +85,7 @@ func (f *caseFile) writtenWorkerDefaults() {
 				continue
 			}
 			for _, c := range []constructor{older, at} {
-				f.begin(c, "SV-01, SV-11, AT-03, AT-04", "a default of any constructor has its effect if it is written",
+				f.begin(c, "SV-01, SV-11, AT-03", "a default of any constructor has its effect if it is written",
 					"written", c.name, op, p.option, p.name)
 				p.write(f, op, nil)
 			}
@@ -93,8 +96,9 @@ func (f *caseFile) writtenWorkerDefaults() {
 func (f *caseFile) workerPairs() {
 	for _, path := range workerPaths {
 		for _, p := range workerProbes {
-			isInvalid := p.value == "key" && path.options["on_assigned"] != nil // SV-08
-			if isInvalid || path.options[p.option] != nil || !slices.Contains(optionNames(path.op), p.option) {
+			needsOwners := p.value == "key" && path.options["on_assigned"] != nil         // SV-08
+			prefetchesBatches := p.option == "batches" && path.options["prefetch"] != nil // SV-40
+			if needsOwners || prefetchesBatches || path.options[p.option] != nil || !slices.Contains(optionNames(path.op), p.option) {
 				continue
 			}
 			f.begin(at, "SV-01, SV-11", "other options do not hide this option",
@@ -144,7 +148,7 @@ func lastAttempt(attempt int) func(worker) {
 	}
 }
 
-// retriesForever goes beyond the limits of all constructors.
+// retriesForever goes beyond the default limit of time.
 func (w worker) retriesForever() {
 	w.fail(3)
 	w.step("[progress, t, g], returns: {members: 0, partitions: [[0, 3, 0], [0, 0, 0]]}")

@@ -3,19 +3,19 @@
 system: event
 cases:
   - id: at-retries-more-than-three-times
-    spec: [AT-04]
+    spec: [SV-01]
     why: a service without options has no limit of attempts
     new: [0, {at: ""}]
     steps:
       - {call: [create_with, t], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [serve, s, t, g, [{times: 5, do: [[settle, retry, 1]]}]], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [handled, s], returns: [{for: i, from: 1, to: 6, each: [[0, 0, a, $(i)]]}]}
       - {call: [causes, t, g], returns: []}
 
   - id: at-retries-more-than-three-times-in-a-loop
-    spec: [AT-04]
+    spec: [SV-01]
     why: a loop without options has no limit of attempts
     new: [0, {at: ""}]
     steps:
@@ -29,7 +29,7 @@ cases:
           - {call: [retry_now, t, g], returns: 1}
 
   - id: at-retries-for-an-hour-and-rests-at-most-a-minute
-    spec: [AT-04, SV-25]
+    spec: [SV-01, SV-25]
     why: one back-off of 30 seconds and 60 of a minute are the fewest that reach an hour
     new: [0, {at: ""}]
     steps:
@@ -37,11 +37,11 @@ cases:
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [serve, s, t, g, [{ret: throw}], {member: m, backoff: 30000, jitter: false}], returns: null}
       - {for: i, from: 1, to: 61, each: [{call: [until, [retry_record_now, t, g, 0, 0], true], returns: null}]}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [causes, t, g], returns: [[0, 0, "threw a#62", m]]}
 
   - id: at-retries-for-an-hour-in-a-loop
-    spec: [AT-04, SV-25]
+    spec: [SV-01, SV-25]
     why: a back-off that is longer than a minute is its own limit
     new: [0, {at: ""}]
     steps:
@@ -57,7 +57,7 @@ cases:
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1]]}}
 
   - id: at-has-jitter
-    spec: [AT-04, SV-25]
+    spec: [SV-01, SV-25]
     why: one shortened back-off is less than an hour, and two are not
     new: [0, {at: ""}]
     steps:
@@ -65,11 +65,11 @@ cases:
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [serve, s, t, g, [{ret: throw}], {member: m, backoff: 3600000}], returns: null}
       - {for: i, from: 1, to: 2, each: [{call: [until, [retry_record_now, t, g, 0, 0], true], returns: null}]}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [causes, t, g], returns: [[0, 0, "threw a#3", m]]}
 
   - id: at-has-jitter-in-a-loop
-    spec: [AT-04, SV-25]
+    spec: [SV-01, SV-25]
     why: one shortened back-off is less than an hour
     new: [0, {at: ""}]
     steps:
@@ -83,7 +83,7 @@ cases:
           - {call: [retry_now, t, g], returns: 1}
 
   - id: at-keeps-the-first-backoff
-    spec: [AT-04]
+    spec: [SV-01]
     why: it is 100, which max_backoff must reach
     new: [0, {at: ""}]
     steps:
@@ -92,7 +92,7 @@ cases:
       - {call: [serve, s, t, g, [], {max_backoff: 100}], returns: null}
 
   - id: at-has-no-limit-of-time-beside-max-attempts
-    spec: [AT-04]
+    spec: [SV-01]
     why: a binding must not take 3 for a missing option; the first back-off is longer than an hour
     new: [0, {at: ""}]
     steps:
@@ -106,13 +106,13 @@ cases:
           - {call: [until, [retry_record_now, t, g, 0, 0], true], returns: null}
           - {call: [consume, l, t, h, [{ret: throw}], {max_attempts: 3, backoff: 86400000}], returns: "a#$(i)"}
           - {call: [retry_now, t, h], returns: 1}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [causes, t, g], returns: [[0, 0, "threw a#3", m]]}
       - {call: [consume, l, t, h, [{ret: throw}], {max_attempts: 3, backoff: 86400000}], returns: "a#3"}
       - {call: [progress, t, h], returns: {members: 0, partitions: [[1, 0, 1]]}}
 
   - id: at-takes-another-retry-for
-    spec: [AT-04, SV-25]
+    spec: [SV-01, SV-25]
     why: it replaces the hour
     new: [0, {at: ""}]
     steps:
@@ -120,11 +120,11 @@ cases:
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [serve, s, t, g, [{ret: throw}], {member: m, retry_for: 14400000, backoff: 3600000, jitter: false}], returns: null}
       - {for: i, from: 1, to: 4, each: [{call: [until, [retry_record_now, t, g, 0, 0], true], returns: null}]}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [causes, t, g], returns: [[0, 0, "threw a#5", m]]}
 
   - id: at-leaves-the-rules-of-join-with-alone
-    spec: [AT-04, EX-19]
+    spec: [SV-01, EX-19]
     why: such a member has no jitter and no limit of time, and its back-offs end at 10 seconds
     new: [0, {at: ""}]
     steps:
@@ -138,7 +138,7 @@ cases:
       - {call: [pending, t, g, 1], returns: [{record: {topic: t, partition: 0, offset: 0, payload: a, attempt: 3, delivery: 0}, member: "", since: 0, rests_until: 90010000}]}
 
   - id: at-lets-a-test-fail-at-once
-    spec: [AT-04, SV-07]
+    spec: [SV-01, SV-07]
     why: wait_idle of the service raises the first failure, and does not wait for the hour of retries
     new: [0, {at: ""}]
     steps:
@@ -148,7 +148,7 @@ cases:
       - {call: [service_idle, s, null], returns: "a#1"}
 
   - id: at-logs-that-drain-waits-for-retries
-    spec: [AT-04, SV-06, SV-12]
+    spec: [SV-01, SV-06, SV-12]
     why: it does so once, although the record fails again
     new: [0, {at: ""}]
     steps:
@@ -159,5 +159,5 @@ cases:
       - {call: [start, [note, end, [drain, s, null]]], returns: null}
       - {call: [log, 2], returns: ["handler failed: retry", "drain waits for retries: 1"]}
       - {for: i, from: 1, to: 2, each: [{call: [until, [retry_record_now, t, g, 0, 0], true], returns: null}]}
-      - {call: [notes, end, 1], returns: [[drain, {late: [], idle: true}]]}
+      - {call: [notes, end, 1], returns: [[drain, null]]}
       - {call: [log, 3], returns: ["handler failed: retry", "drain waits for retries: 1", "handler failed: retry"]}

@@ -177,11 +177,11 @@ cases:
       - {for: i, from: 0, to: 9, each: [{call: [send, t, r$(i), {time: 5}], returns: {partition: 0, offset: $(i)}}]}
       - {call: [serve, s, t, g, []], returns: null}
       - {for: i, from: 10, to: 19, each: [{call: [send, t, r$(i), {time: 5}], returns: {partition: 0, offset: $(i)}}]}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [handled, s], returns: [{for: i, from: 0, to: 19, each: [[0, $(i), r$(i), 1]]}]}
 
   - id: at-runs-one-application-in-every-home
-    spec: [AT-02, AT-04]
+    spec: [AT-02, SV-01]
     why: it has a record of 100 kB, 5,000 reminders, a history by time and topics with dots, and passes no limit
     new: [0, {at: ""}]
     steps:
@@ -197,7 +197,7 @@ cases:
             returns: [{for: i, from: 1, to: 1000, each: [{partition: 0, offset: -2}]}]
       - {call: [serve, billing, shop.orders, billing, [{do: [[send, shop.reminders, thanks, {time: 5, delay: 1}]]}]], returns: null}
       - {call: [serve, mail, shop.reminders, mail, [{do: [[stop, mail, null]]}]], returns: null}
-      - {call: [drain, billing, null], returns: {late: [], idle: true}}
+      - {call: [drain, billing, null], returns: null}
       - {call: [run, [billing, mail]], returns: null}
       - {call: [handled, billing], returns: [[0, 0, {repeat: x, times: 100000}, 1]]}
       - {call: [handled, mail], returns: [[0, 0, thanks, 1]]}

@@ -389,7 +389,7 @@ cases:
       - {call: [next_at, id, g, m, [], 9, 10000000000000], returns: {settled: [], records: [{topic: id, partition: 0, offset: 2, payload: b, attempt: 1, delivery: 6, attributes: {id: x, headers: [], key: "", time: 5}}]}}
 
   - id: written-new-serve-max-attempts-3
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2]
     steps:
@@ -404,7 +404,7 @@ cases:
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
 
   - id: written-at-serve-max-attempts-3
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2, {at: ""}]
     steps:
@@ -419,7 +419,7 @@ cases:
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
 
   - id: written-new-consume-max-attempts-3
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2]
     steps:
@@ -433,7 +433,7 @@ cases:
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
 
   - id: written-at-consume-max-attempts-3
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2, {at: ""}]
     steps:
@@ -447,7 +447,7 @@ cases:
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
 
   - id: written-new-serve-max-attempts-3-with-retry-for
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2]
     steps:
@@ -462,7 +462,7 @@ cases:
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
 
   - id: written-at-serve-max-attempts-3-with-retry-for
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2, {at: ""}]
     steps:
@@ -477,7 +477,7 @@ cases:
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
 
   - id: written-new-consume-max-attempts-3-with-retry-for
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2]
     steps:
@@ -491,7 +491,7 @@ cases:
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
 
   - id: written-at-consume-max-attempts-3-with-retry-for
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2, {at: ""}]
     steps:
@@ -505,7 +505,7 @@ cases:
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
 
   - id: written-new-serve-max-attempts-0
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2]
     steps:
@@ -521,7 +521,7 @@ cases:
     needs: [no_limit]
 
   - id: written-at-serve-max-attempts-0
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2, {at: ""}]
     steps:
@@ -537,7 +537,7 @@ cases:
     needs: [no_limit]
 
   - id: written-new-consume-max-attempts-0
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2]
     steps:
@@ -552,7 +552,7 @@ cases:
     needs: [no_limit]
 
   - id: written-at-consume-max-attempts-0
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2, {at: ""}]
     steps:
@@ -567,7 +567,7 @@ cases:
     needs: [no_limit]
 
   - id: written-new-serve-retry-for-an-hour
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2]
     steps:
@@ -583,7 +583,7 @@ cases:
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
 
   - id: written-at-serve-retry-for-an-hour
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2, {at: ""}]
     steps:
@@ -599,7 +599,7 @@ cases:
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
 
   - id: written-new-consume-retry-for-an-hour
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2]
     steps:
@@ -615,7 +615,7 @@ cases:
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
 
   - id: written-at-consume-retry-for-an-hour
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2, {at: ""}]
     steps:
@@ -631,7 +631,7 @@ cases:
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
 
   - id: written-new-serve-retry-for-an-hour-with-max-attempts
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2]
     steps:
@@ -645,7 +645,7 @@ cases:
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
 
   - id: written-at-serve-retry-for-an-hour-with-max-attempts
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2, {at: ""}]
     steps:
@@ -659,7 +659,7 @@ cases:
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
 
   - id: written-new-consume-retry-for-an-hour-with-max-attempts
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2]
     steps:
@@ -671,7 +671,7 @@ cases:
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
 
   - id: written-at-consume-retry-for-an-hour-with-max-attempts
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2, {at: ""}]
     steps:
@@ -683,7 +683,7 @@ cases:
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
 
   - id: written-new-serve-backoff-100
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2]
     steps:
@@ -696,7 +696,7 @@ cases:
       - {call: [stop, s, null], returns: []}
 
   - id: written-at-serve-backoff-100
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2, {at: ""}]
     steps:
@@ -709,7 +709,7 @@ cases:
       - {call: [stop, s, null], returns: []}
 
   - id: written-new-consume-backoff-100
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2]
     steps:
@@ -719,7 +719,7 @@ cases:
       - {call: [consume, s, t, g, [{ret: throw}], {backoff: 100, max_backoff: 100}], returns: "a#1"}
 
   - id: written-at-consume-backoff-100
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2, {at: ""}]
     steps:
@@ -729,7 +729,7 @@ cases:
       - {call: [consume, s, t, g, [{ret: throw}], {backoff: 100, max_backoff: 100}], returns: "a#1"}
 
   - id: written-new-serve-max-backoff-0
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2]
     steps:
@@ -745,7 +745,7 @@ cases:
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
 
   - id: written-at-serve-max-backoff-0
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2, {at: ""}]
     steps:
@@ -761,7 +761,7 @@ cases:
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
 
   - id: written-new-consume-max-backoff-0
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2]
     steps:
@@ -777,7 +777,7 @@ cases:
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
 
   - id: written-at-consume-max-backoff-0
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2, {at: ""}]
     steps:
@@ -793,7 +793,7 @@ cases:
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
 
   - id: written-new-serve-max-backoff-ten-seconds
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2]
     steps:
@@ -810,7 +810,7 @@ cases:
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
 
   - id: written-at-serve-max-backoff-ten-seconds
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2, {at: ""}]
     steps:
@@ -827,7 +827,7 @@ cases:
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
 
   - id: written-new-consume-max-backoff-ten-seconds
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2]
     steps:
@@ -844,7 +844,7 @@ cases:
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
 
   - id: written-at-consume-max-backoff-ten-seconds
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2, {at: ""}]
     steps:
@@ -861,7 +861,7 @@ cases:
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
 
   - id: written-new-serve-max-backoff-a-minute
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2]
     steps:
@@ -879,7 +879,7 @@ cases:
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
 
   - id: written-at-serve-max-backoff-a-minute
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2, {at: ""}]
     steps:
@@ -897,7 +897,7 @@ cases:
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
 
   - id: written-new-consume-max-backoff-a-minute
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2]
     steps:
@@ -916,7 +916,7 @@ cases:
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
 
   - id: written-at-consume-max-backoff-a-minute
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2, {at: ""}]
     steps:
@@ -935,7 +935,7 @@ cases:
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
 
   - id: written-new-serve-jitter-off
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2]
     steps:
@@ -949,7 +949,7 @@ cases:
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
 
   - id: written-at-serve-jitter-off
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2, {at: ""}]
     steps:
@@ -963,7 +963,7 @@ cases:
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
 
   - id: written-new-consume-jitter-off
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2]
     steps:
@@ -975,7 +975,7 @@ cases:
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
 
   - id: written-at-consume-jitter-off
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2, {at: ""}]
     steps:
@@ -987,7 +987,7 @@ cases:
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
 
   - id: written-new-serve-jitter-on
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2]
     steps:
@@ -1002,7 +1002,7 @@ cases:
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
 
   - id: written-at-serve-jitter-on
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2, {at: ""}]
     steps:
@@ -1017,7 +1017,7 @@ cases:
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
 
   - id: written-new-consume-jitter-on
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2]
     steps:
@@ -1031,7 +1031,7 @@ cases:
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
 
   - id: written-at-consume-jitter-on
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2, {at: ""}]
     steps:
@@ -1045,7 +1045,7 @@ cases:
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
 
   - id: written-new-serve-order-partition
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2]
     steps:
@@ -1060,7 +1060,7 @@ cases:
       - {call: [create_group, t, g, key], raises: invalid_argument}
 
   - id: written-at-serve-order-partition
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2, {at: ""}]
     steps:
@@ -1075,7 +1075,7 @@ cases:
       - {call: [create_group, t, g, key], raises: invalid_argument}
 
   - id: written-new-consume-order-partition
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2]
     steps:
@@ -1087,7 +1087,7 @@ cases:
       - {call: [create_group, t, g, key], raises: invalid_argument}
 
   - id: written-at-consume-order-partition
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2, {at: ""}]
     steps:
@@ -1099,7 +1099,7 @@ cases:
       - {call: [create_group, t, g, key], raises: invalid_argument}
 
   - id: written-new-serve-order-key
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2]
     steps:
@@ -1114,7 +1114,7 @@ cases:
       - {call: [create_group, t, g, partition], raises: invalid_argument}
 
   - id: written-at-serve-order-key
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2, {at: ""}]
     steps:
@@ -1129,7 +1129,7 @@ cases:
       - {call: [create_group, t, g, partition], raises: invalid_argument}
 
   - id: written-new-consume-order-key
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2]
     steps:
@@ -1141,7 +1141,7 @@ cases:
       - {call: [create_group, t, g, partition], raises: invalid_argument}
 
   - id: written-at-consume-order-key
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2, {at: ""}]
     steps:
@@ -1153,7 +1153,7 @@ cases:
       - {call: [create_group, t, g, partition], raises: invalid_argument}
 
   - id: written-new-serve-workers-1
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2]
     steps:
@@ -1173,7 +1173,7 @@ cases:
       - {call: [handled, s], returns: [[0, 0, a, 1], [1, 0, b, 1]]}
 
   - id: written-at-serve-workers-1
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2, {at: ""}]
     steps:
@@ -1193,7 +1193,7 @@ cases:
       - {call: [handled, s], returns: [[0, 0, a, 1], [1, 0, b, 1]]}
 
   - id: written-new-serve-prefetch-0
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2]
     steps:
@@ -1213,7 +1213,7 @@ cases:
       - {call: [handled, s], returns: [[0, 0, a, 1], [1, 0, b, 1]]}
 
   - id: written-at-serve-prefetch-0
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2, {at: ""}]
     steps:
@@ -1233,7 +1233,7 @@ cases:
       - {call: [handled, s], returns: [[0, 0, a, 1], [1, 0, b, 1]]}
 
   - id: written-new-serve-handler-timeout-0
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2]
     steps:
@@ -1253,7 +1253,7 @@ cases:
       - {call: [handled, s], returns: [[0, 0, a, 1], [1, 0, b, 1]]}
 
   - id: written-at-serve-handler-timeout-0
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2, {at: ""}]
     steps:
@@ -1273,7 +1273,7 @@ cases:
       - {call: [handled, s], returns: [[0, 0, a, 1], [1, 0, b, 1]]}
 
   - id: written-new-consume-handler-timeout-0
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2]
     steps:
@@ -1293,7 +1293,7 @@ cases:
       - {call: [handled, s], returns: [[0, 0, a, 1], [1, 0, b, 1]]}
 
   - id: written-at-consume-handler-timeout-0
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2, {at: ""}]
     steps:
@@ -1312,8 +1312,34 @@ cases:
       - {call: [until, [wait_idle, t, g], null], returns: null}
       - {call: [handled, s], returns: [[0, 0, a, 1], [1, 0, b, 1]]}
 
+  - id: written-new-serve-batches-without-wait
+    spec: [SV-01, SV-11, AT-03]
+    why: a default of any constructor has its effect if it is written
+    new: [2]
+    steps:
+      - {call: [create, t, 2], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [serve, s, t, g, [{do: [[gate, x]], ret: throw}], {max_attempts: 1, batches: [2, 0]}], returns: null}
+      - {call: [open, x], returns: null}
+      - {call: [reached, x, 1], returns: null}
+      - {call: [stop, s, null], returns: []}
+      - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
+
+  - id: written-at-serve-batches-without-wait
+    spec: [SV-01, SV-11, AT-03]
+    why: a default of any constructor has its effect if it is written
+    new: [2, {at: ""}]
+    steps:
+      - {call: [create, t, 2], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [serve, s, t, g, [{do: [[gate, x]], ret: throw}], {max_attempts: 1, batches: [2, 0]}], returns: null}
+      - {call: [open, x], returns: null}
+      - {call: [reached, x, 1], returns: null}
+      - {call: [stop, s, null], returns: []}
+      - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
+
   - id: written-new-consume-batches-without-wait
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2]
     steps:
@@ -1323,7 +1349,7 @@ cases:
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
 
   - id: written-at-consume-batches-without-wait
-    spec: [SV-01, SV-11, AT-03, AT-04]
+    spec: [SV-01, SV-11, AT-03]
     why: a default of any constructor has its effect if it is written
     new: [2, {at: ""}]
     steps:
@@ -1763,6 +1789,258 @@ cases:
       - {call: [create, t, 2], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [start, [serve, s, t, g, [{do: [[gate, x]]}], {handler_timeout: 0, member: m, on_assigned: {ret: true}, on_revoked: {ret: true}}]], returns: null}
+      - {call: [reached, x, 1], returns: null}
+      - {call: [publish, t, 1, b], returns: 0}
+      - {call: [create, empty, 1], returns: true}
+      - {call: [join, empty, g, m], returns: [0]}
+      - {call: [next, empty, g, m, [], 1, 3], returns: {settled: [], records: []}}
+      - {call: [next, empty, g, m, [], 1, 3], returns: {settled: [], records: []}}
+      - {call: [next, empty, g, m, [], 1, 3], returns: {settled: [], records: []}}
+      - {call: [handled, s], returns: [[0, 0, a, 1]]}
+      - {call: [open, x], returns: null}
+      - {call: [until, [wait_idle, t, g], null], returns: null}
+      - {call: [handled, s], returns: [[0, 0, a, 1], [1, 0, b, 1]]}
+
+  - id: pair-serve-callbacks-and-batches-without-wait
+    spec: [SV-01, SV-11]
+    why: other options do not hide this option
+    new: [2, {at: ""}]
+    steps:
+      - {call: [create, t, 2], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [serve, s, t, g, [{do: [[gate, x]], ret: throw}], {max_attempts: 1, batches: [2, 0], member: m, on_assigned: {ret: true}, on_revoked: {ret: true}}], returns: null}
+      - {call: [open, x], returns: null}
+      - {call: [reached, x, 1], returns: null}
+      - {call: [stop, s, null], returns: []}
+      - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
+
+  - id: pair-serve-batches-and-max-attempts-3
+    spec: [SV-01, SV-11]
+    why: other options do not hide this option
+    new: [2, {at: ""}]
+    steps:
+      - {call: [create, t, 2], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [serve, s, t, g, [{do: [[gate, x]], ret: throw}], {max_attempts: 3, backoff: 86400000, batches: [2, 0], handler_timeout: 86400000, on_error: {ret: true}}], returns: null}
+      - {call: [open, x], returns: null}
+      - {call: [until, [retry_record_now, t, g, 0, 0], true], returns: null}
+      - {call: [until, [retry_record_now, t, g, 0, 0], true], returns: null}
+      - {call: [reached, x, 3], returns: null}
+      - {call: [stop, s, null], returns: []}
+      - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
+
+  - id: pair-serve-batches-and-max-attempts-3-with-retry-for
+    spec: [SV-01, SV-11]
+    why: other options do not hide this option
+    new: [2, {at: ""}]
+    steps:
+      - {call: [create, t, 2], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [serve, s, t, g, [{do: [[gate, x]], ret: throw}], {max_attempts: 3, backoff: 3600000, batches: [2, 0], handler_timeout: 86400000, on_error: {ret: true}, retry_for: 86400000}], returns: null}
+      - {call: [open, x], returns: null}
+      - {call: [until, [retry_record_now, t, g, 0, 0], true], returns: null}
+      - {call: [until, [retry_record_now, t, g, 0, 0], true], returns: null}
+      - {call: [reached, x, 3], returns: null}
+      - {call: [stop, s, null], returns: []}
+      - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
+
+  - id: pair-serve-batches-and-max-attempts-0
+    spec: [SV-01, SV-11]
+    why: other options do not hide this option
+    new: [2, {at: ""}]
+    steps:
+      - {call: [create, t, 2], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [serve, s, t, g, [{do: [[gate, x]], ret: throw}], {max_attempts: 0, backoff: 86400000, batches: [2, 0], handler_timeout: 86400000, on_error: {ret: true}}], returns: null}
+      - {call: [open, x], returns: null}
+      - {call: [until, [retry_record_now, t, g, 0, 0], true], returns: null}
+      - {call: [until, [retry_record_now, t, g, 0, 0], true], returns: null}
+      - {call: [reached, x, 3], returns: null}
+      - {call: [stop, s, null], returns: []}
+      - {call: [progress, t, g], returns: {members: 0, partitions: [[0, 3, 0], [0, 0, 0]]}}
+    needs: [no_limit]
+
+  - id: pair-serve-batches-and-retry-for-an-hour
+    spec: [SV-01, SV-11]
+    why: other options do not hide this option
+    new: [2, {at: ""}]
+    steps:
+      - {call: [create, t, 2], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [serve, s, t, g, [{do: [[gate, x]], ret: throw}], {backoff: 1200000, batches: [2, 0], handler_timeout: 86400000, jitter: false, on_error: {ret: true}, retry_for: 3600000}], returns: null}
+      - {call: [open, x], returns: null}
+      - {call: [until, [retry_record_now, t, g, 0, 0], true], returns: null}
+      - {call: [until, [retry_record_now, t, g, 0, 0], true], returns: null}
+      - {call: [until, [retry_record_now, t, g, 0, 0], true], returns: null}
+      - {call: [reached, x, 4], returns: null}
+      - {call: [stop, s, null], returns: []}
+      - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
+
+  - id: pair-serve-batches-and-retry-for-an-hour-with-max-attempts
+    spec: [SV-01, SV-11]
+    why: other options do not hide this option
+    new: [2, {at: ""}]
+    steps:
+      - {call: [create, t, 2], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [serve, s, t, g, [{do: [[gate, x]], ret: throw}], {max_attempts: 3, backoff: 3600000, batches: [2, 0], handler_timeout: 86400000, jitter: false, on_error: {ret: true}, retry_for: 3600000}], returns: null}
+      - {call: [open, x], returns: null}
+      - {call: [until, [retry_record_now, t, g, 0, 0], true], returns: null}
+      - {call: [reached, x, 2], returns: null}
+      - {call: [stop, s, null], returns: []}
+      - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
+
+  - id: pair-serve-batches-and-backoff-100
+    spec: [SV-01, SV-11]
+    why: other options do not hide this option
+    new: [2, {at: ""}]
+    steps:
+      - {call: [create, t, 2], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [serve, r, t, h, [{ret: throw}], {backoff: 100, batches: [2, 0], handler_timeout: 86400000, max_backoff: 99, on_error: {ret: true}}], raises: invalid_argument}
+      - {call: [serve, s, t, g, [{do: [[gate, x]], ret: throw}], {backoff: 100, batches: [2, 0], handler_timeout: 86400000, max_backoff: 100, on_error: {ret: true}}], returns: null}
+      - {call: [open, x], returns: null}
+      - {call: [reached, x, 1], returns: null}
+      - {call: [stop, s, null], returns: []}
+
+  - id: pair-serve-batches-and-max-backoff-0
+    spec: [SV-01, SV-11]
+    why: other options do not hide this option
+    new: [2, {at: ""}]
+    steps:
+      - {call: [create, t, 2], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [serve, s, t, g, [{do: [[gate, x]], ret: throw}], {backoff: 3600000, batches: [2, 0], handler_timeout: 86400000, jitter: false, max_backoff: 0, on_error: {ret: true}, retry_for: 10800000}], returns: null}
+      - {call: [open, x], returns: null}
+      - {call: [until, [retry_record_now, t, g, 0, 0], true], returns: null}
+      - {call: [until, [retry_record_now, t, g, 0, 0], true], returns: null}
+      - {call: [until, [retry_record_now, t, g, 0, 0], true], returns: null}
+      - {call: [reached, x, 4], returns: null}
+      - {call: [stop, s, null], returns: []}
+      - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
+
+  - id: pair-serve-batches-and-max-backoff-ten-seconds
+    spec: [SV-01, SV-11]
+    why: other options do not hide this option
+    new: [2, {at: ""}]
+    steps:
+      - {call: [create, t, 2], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [serve, r, t, h, [{ret: throw}], {backoff: 10001, batches: [2, 0], handler_timeout: 86400000, jitter: false, max_backoff: 10000, on_error: {ret: true}, retry_for: 30000}], raises: invalid_argument}
+      - {call: [serve, s, t, g, [{do: [[gate, x]], ret: throw}], {backoff: 10000, batches: [2, 0], handler_timeout: 86400000, jitter: false, max_backoff: 10000, on_error: {ret: true}, retry_for: 30000}], returns: null}
+      - {call: [open, x], returns: null}
+      - {call: [until, [retry_record_now, t, g, 0, 0], true], returns: null}
+      - {call: [until, [retry_record_now, t, g, 0, 0], true], returns: null}
+      - {call: [until, [retry_record_now, t, g, 0, 0], true], returns: null}
+      - {call: [reached, x, 4], returns: null}
+      - {call: [stop, s, null], returns: []}
+      - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
+
+  - id: pair-serve-batches-and-max-backoff-a-minute
+    spec: [SV-01, SV-11]
+    why: other options do not hide this option
+    new: [2, {at: ""}]
+    steps:
+      - {call: [create, t, 2], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [serve, r, t, h, [{ret: throw}], {backoff: 60001, batches: [2, 0], handler_timeout: 86400000, jitter: false, max_backoff: 60000, on_error: {ret: true}, retry_for: 210000}], raises: invalid_argument}
+      - {call: [serve, s, t, g, [{do: [[gate, x]], ret: throw}], {backoff: 30000, batches: [2, 0], handler_timeout: 86400000, jitter: false, max_backoff: 60000, on_error: {ret: true}, retry_for: 210000}], returns: null}
+      - {call: [open, x], returns: null}
+      - {call: [until, [retry_record_now, t, g, 0, 0], true], returns: null}
+      - {call: [until, [retry_record_now, t, g, 0, 0], true], returns: null}
+      - {call: [until, [retry_record_now, t, g, 0, 0], true], returns: null}
+      - {call: [until, [retry_record_now, t, g, 0, 0], true], returns: null}
+      - {call: [reached, x, 5], returns: null}
+      - {call: [stop, s, null], returns: []}
+      - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
+
+  - id: pair-serve-batches-and-jitter-off
+    spec: [SV-01, SV-11]
+    why: other options do not hide this option
+    new: [2, {at: ""}]
+    steps:
+      - {call: [create, t, 2], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [serve, s, t, g, [{do: [[gate, x]], ret: throw}], {backoff: 3600000, batches: [2, 0], handler_timeout: 86400000, jitter: false, on_error: {ret: true}, retry_for: 3600000}], returns: null}
+      - {call: [open, x], returns: null}
+      - {call: [until, [retry_record_now, t, g, 0, 0], true], returns: null}
+      - {call: [reached, x, 2], returns: null}
+      - {call: [stop, s, null], returns: []}
+      - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
+
+  - id: pair-serve-batches-and-jitter-on
+    spec: [SV-01, SV-11]
+    why: other options do not hide this option
+    new: [2, {at: ""}]
+    steps:
+      - {call: [create, t, 2], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [serve, s, t, g, [{do: [[gate, x]], ret: throw}], {backoff: 3600000, batches: [2, 0], handler_timeout: 86400000, jitter: true, on_error: {ret: true}, retry_for: 3600000}], returns: null}
+      - {call: [open, x], returns: null}
+      - {call: [until, [retry_record_now, t, g, 0, 0], true], returns: null}
+      - {call: [until, [retry_record_now, t, g, 0, 0], true], returns: null}
+      - {call: [reached, x, 3], returns: null}
+      - {call: [stop, s, null], returns: []}
+      - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1], [0, 0, 0]]}}
+
+  - id: pair-serve-batches-and-order-partition
+    spec: [SV-01, SV-11]
+    why: other options do not hide this option
+    new: [2, {at: ""}]
+    steps:
+      - {call: [create, t, 2], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [create_group, t, h, key], returns: true}
+      - {call: [serve, r, t, h, [{ret: throw}], {batches: [2, 0], handler_timeout: 86400000, on_error: {ret: true}, order: partition}], raises: invalid_argument}
+      - {call: [serve, s, t, g, [{do: [[gate, x]], ret: throw}], {batches: [2, 0], handler_timeout: 86400000, on_error: {ret: true}, order: partition}], returns: null}
+      - {call: [open, x], returns: null}
+      - {call: [reached, x, 1], returns: null}
+      - {call: [stop, s, null], returns: []}
+      - {call: [create_group, t, g, key], raises: invalid_argument}
+
+  - id: pair-serve-batches-and-order-key
+    spec: [SV-01, SV-11]
+    why: other options do not hide this option
+    new: [2, {at: ""}]
+    steps:
+      - {call: [create, t, 2], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [create_group, t, h, partition], returns: true}
+      - {call: [serve, r, t, h, [{ret: throw}], {batches: [2, 0], handler_timeout: 86400000, on_error: {ret: true}, order: key}], raises: invalid_argument}
+      - {call: [serve, s, t, g, [{do: [[gate, x]], ret: throw}], {batches: [2, 0], handler_timeout: 86400000, on_error: {ret: true}, order: key}], returns: null}
+      - {call: [open, x], returns: null}
+      - {call: [reached, x, 1], returns: null}
+      - {call: [stop, s, null], returns: []}
+      - {call: [create_group, t, g, partition], raises: invalid_argument}
+
+  - id: pair-serve-batches-and-workers-1
+    spec: [SV-01, SV-11]
+    why: other options do not hide this option
+    new: [2, {at: ""}]
+    steps:
+      - {call: [create, t, 2], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [start, [serve, s, t, g, [{do: [[gate, x]]}], {workers: 1, batches: [2, 0], handler_timeout: 86400000, on_error: {ret: true}}]], returns: null}
+      - {call: [reached, x, 1], returns: null}
+      - {call: [publish, t, 1, b], returns: 0}
+      - {call: [create, empty, 1], returns: true}
+      - {call: [join, empty, g, m], returns: [0]}
+      - {call: [next, empty, g, m, [], 1, 3], returns: {settled: [], records: []}}
+      - {call: [next, empty, g, m, [], 1, 3], returns: {settled: [], records: []}}
+      - {call: [next, empty, g, m, [], 1, 3], returns: {settled: [], records: []}}
+      - {call: [handled, s], returns: [[0, 0, a, 1]]}
+      - {call: [open, x], returns: null}
+      - {call: [until, [wait_idle, t, g], null], returns: null}
+      - {call: [handled, s], returns: [[0, 0, a, 1], [1, 0, b, 1]]}
+
+  - id: pair-serve-batches-and-prefetch-0
+    spec: [SV-01, SV-11]
+    why: other options do not hide this option
+    new: [2, {at: ""}]
+    steps:
+      - {call: [create, t, 2], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [start, [serve, s, t, g, [{do: [[gate, x]]}], {batches: [2, 0], handler_timeout: 86400000, on_error: {ret: true}, prefetch: 0}]], returns: null}
       - {call: [reached, x, 1], returns: null}
       - {call: [publish, t, 1, b], returns: 0}
       - {call: [create, empty, 1], returns: true}

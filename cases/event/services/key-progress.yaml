@@ -60,7 +60,7 @@ cases:
       - {call: [create, t, 1], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [serve, s, t, g, [{do: [[gate, x]]}], {member: m, retry_for: 3600000, max_attempts: 6, backoff: 1, handler_timeout: 5}], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [causes, t, g], returns: [[0, 0, "timed out after 5 ms, and 3 of its handlers still run", m]]}
 
   - id: service-gives-a-record-that-has-hung-an-extra-attempt
@@ -72,7 +72,7 @@ cases:
       - {call: [create, t, 1], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [serve, s, t, g, [{do: [[gate, x]]}], {member: m, retry_for: 3600000, max_attempts: 9, backoff: 1, max_backoff: 1, handler_timeout: 5}], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [causes, t, g], returns: [[0, 0, "timed out after 5 ms, and 4 of its handlers still run", m]]}
 
   - id: service-goes-on-doubling-the-gap-of-extra-attempts
@@ -84,5 +84,5 @@ cases:
       - {call: [create, t, 1], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [serve, s, t, g, [{do: [[gate, x]]}], {member: m, retry_for: 3600000, max_attempts: 128, backoff: 1, max_backoff: 1, handler_timeout: 5}], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [causes, t, g], returns: [[0, 0, "timed out after 5 ms", m]]}

@@ -34,13 +34,15 @@ cases:
 
   - id: service-batch-waits-until-it-is-full
     spec: [SV-20]
-    why: z finds room only after the loop has taken a; a full batch waits no longer
+    why: z gives the loop time to take a; a full batch waits no longer
     new: [1]
     steps:
       - {call: [create, t, 2], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [start, [note, end, [consume, l, t, g, [{match: a, do: [[note, seen, [batch]], [stop_loop, l]]}], {order: key, batches: [2, 86400000]}]]], returns: null}
-      - {call: [send, t, z, {time: 5, partition: 0, timeout: 8000}], returns: {partition: 0, offset: 1}}
+      - {call: [create, u, 1], returns: true}
+      - {call: [publish, u, 0, w], returns: 0}
+      - {call: [send, u, z, {time: 5, timeout: 50}], raises: full}
       - {call: [publish, t, 1, b], returns: 0}
       - {call: [notes, end, 1], returns: [[consume, null]]}
       - {call: [notes, seen, 0], returns: [[batch, [a, b]]]}
@@ -70,13 +72,16 @@ cases:
 
   - id: service-batch-is-released-by-a-stop-during-its-wait
     spec: [SV-20]
-    why: z finds room only after the loop has taken a; no attempt counts
+    why: z gives the loop time to take a; no attempt counts
     new: [1]
     steps:
       - {call: [create, t, 1], returns: true}
+      - {call: [create_group, t, g, key], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [start, [note, end, [consume, l, t, g, [], {order: key, batches: [2, 86400000]}]]], returns: null}
-      - {call: [send, t, z, {time: 5, partition: 0, timeout: 8000}], returns: {partition: 0, offset: 1}}
+      - {call: [create, u, 1], returns: true}
+      - {call: [publish, u, 0, w], returns: 0}
+      - {call: [send, u, z, {time: 5, timeout: 50}], raises: full}
       - {call: [stop_loop, l], returns: null}
       - {call: [notes, end, 1], returns: [[consume, null]]}
       - {call: [handled, l], returns: []}
@@ -216,7 +221,7 @@ cases:
       - {call: [create_group, t, g], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [consume, l, t, g, [], {timeout: 1, batches: [-1, 0]}], raises: invalid_argument}
-      - {call: [consume, l, t, g, [], {timeout: 1, batches: [65, 0]}], raises: invalid_argument}
+      - {call: [consume, l, t, g, [], {timeout: 1, batches: [1025, 0]}], raises: invalid_argument}
       - {call: [consume, l, t, g, [], {timeout: 1, batches: [1, -2]}], raises: invalid_argument}
       - {call: [consume, l, t, g, [], {timeout: 1, batches: [1, 86400001]}], raises: invalid_argument}
       - {call: [progress, t, g], returns: {members: 0, partitions: [[0, 0, 0]]}}

@@ -16,7 +16,7 @@ cases:
       - {call: [reached, x, 3], returns: null}
       - {call: [progress, t, g], returns: {members: 1, partitions: [[0, 0, 0]]}}
       - {call: [open, x], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [progress, t, g], returns: {members: 0, partitions: [[4, 0, 0]]}}
       - {call: [log, 0], returns: []}
 
@@ -49,7 +49,7 @@ cases:
       - {call: [send, t, a2, {time: 5, key: a}], returns: {partition: 0, offset: 1}}
       - {call: [send, t, a3, {time: 5, key: a}], returns: {partition: 0, offset: 2}}
       - {call: [serve, s, t, g, [{match: a1, ret: throw}], {workers: 4, member: m, max_attempts: 2, backoff: 1, order: key}], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [handled, s], returns: [[0, 0, a1, 1], [0, 0, a1, 2], [0, 1, a2, 1], [0, 2, a3, 1]]}
       - {call: [causes, t, g], returns: [[0, 0, "threw a1#2", m]]}
 
@@ -68,7 +68,7 @@ cases:
       - {call: [reached, z, 1], returns: null}
       - {call: [open, z], returns: null}
       - {call: [open, x], returns: null}
-      - {call: [drain, r, null], returns: {late: [], idle: true}}
+      - {call: [drain, r, null], returns: null}
       - {call: [handled, s], returns: [[0, 0, a1, 1]]}
       - {call: [handled, r], returns: [[0, 2, b1, 1], [0, 1, a2, 1]]}
       - {call: [notes, own, 1], returns: [[revoked, false]]}
@@ -82,7 +82,7 @@ cases:
       - {call: [send, t, a1, {time: 5, key: a}], returns: {partition: 0, offset: 0}}
       - {call: [send, t, a2, {time: 5, key: a}], returns: {partition: 0, offset: 1}}
       - {call: [serve, s, t, g, [{do: [[gate, x]]}], {member: m, max_attempts: 1, handler_timeout: 5, order: key}], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [causes, t, g], returns: [[0, 0, "timed out after 5 ms", m], [0, 1, "timed out after 5 ms", m]]}
 
   - id: service-by-key-refuses-callbacks-for-partitions
@@ -99,16 +99,15 @@ cases:
 
   - id: service-refuses-another-order-than-its-group-has
     spec: [SV-01, SV-11, EX-22]
-    why: a missing order is partition
+    why: the call has added no member
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
       - {call: [create_group, t, g, key], returns: true}
       - {call: [create_group, t, h], returns: true}
-      - {call: [serve, s, t, g, []], raises: invalid_argument}
       - {call: [serve, s, t, g, [], {order: partition}], raises: invalid_argument}
       - {call: [serve, s, t, h, [], {order: key}], raises: invalid_argument}
-      - {call: [consume, l, t, g, [], {timeout: 1}], raises: invalid_argument}
+      - {call: [consume, l, t, g, [], {order: partition, timeout: 1}], raises: invalid_argument}
       - {call: [consume, l, t, h, [], {order: key, timeout: 1}], raises: invalid_argument}
       - {call: [progress, t, g], returns: {members: 0, partitions: [[0, 0, 0]]}}
       - {call: [serve, s, t, h, [], {order: partition}], returns: null}
@@ -128,7 +127,7 @@ cases:
       - {call: [reached, x, 1], returns: null}
       - {call: [send, t, c1, {time: 5, key: c}], returns: {partition: 0, offset: 2}}
       - {call: [open, x], returns: null}
-      - {call: [notes, end, 1], returns: [[drain, {late: [], idle: false}]]}
+      - {call: [notes, end, 1], returns: [[drain, {raises: timed_out}]]}
       - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: key, in_flight: 0, retrying: 1, held_back: 0}]}}
 
   - id: service-by-key-drains-past-a-record-without-room
@@ -152,7 +151,7 @@ cases:
       - {call: [reached, z, 1], returns: null}
       - {call: [send, t, e1, {time: 5, key: e}], returns: {partition: 0, offset: 4}}
       - {call: [open, z], returns: null}
-      - {call: [notes, end, 1], returns: [[drain, {late: [], idle: false}]]}
+      - {call: [notes, end, 1], returns: [[drain, {raises: timed_out}]]}
       - {call: [notes, own, 0], returns: [[settle, true]]}
       - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: key, in_flight: 0, retrying: 1, held_back: 0}]}}
 

@@ -102,7 +102,7 @@ cases:
       - {call: [create, t, 1], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [serve, s, t, g, [{ret: throw}], {max_attempts: 2, backoff: 1, on_error: {do: [[note, errors, [argument]], [note, before, [progress, t, g]]]}}], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [notes, errors, 0], returns: [[argument, "a#1"], [argument, "a#2"]]}
       - {call: [notes, before, 0], returns: [[progress, {members: 1, partitions: [[0, 0, 0]]}], [progress, {members: 1, partitions: [[0, 1, 0]]}]]}
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1]]}}
@@ -117,7 +117,7 @@ cases:
       - {call: [create, t, 1], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [serve, s, t, g, [{ret: throw}], {backoff: 3600000, on_error: {do: [[note, own, [settle, reject, 0]]]}}], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [notes, own, 0], returns: [[settle, true]]}
       - {call: [handled, s], returns: [[0, 0, a, 1]]}
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1]]}}
@@ -129,8 +129,8 @@ cases:
     steps:
       - {call: [create, t, 1], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
-      - {call: [serve, s, t, g, [{times: 1, ret: throw}], {backoff: 1, on_error: {ret: throw}}], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [serve, s, t, g, [{times: 1, ret: throw}], {max_attempts: 3, backoff: 1, on_error: {ret: throw}}], returns: null}
+      - {call: [drain, s, null], returns: null}
       - {call: [handled, s], returns: [[0, 0, a, 1], [0, 0, a, 2]]}
       - {call: [log, 0], returns: ["callback failed: on_error"]}
       - {call: [service_idle, s, null], returns: "a#1"}

@@ -48,7 +48,7 @@ cases:
           - {member: m, max_attempts: 2, backoff: 1, handler_timeout: 5, on_error: {do: [[note, errors, [revoked]]]}}
         returns: null
       - {call: [notes, own, 2], returns: [[until, null], [until, null]]}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [service_wait, s, null], returns: null}
       - {call: [causes, t, g], returns: [[0, 0, "timed out after 5 ms", m]]}
       - {call: [log, 2], returns: ["handler timed out: retry", "handler timed out: dead letter"]}
@@ -70,7 +70,7 @@ cases:
           - [{times: 1, do: [[note, own, [until, [cancelled], true]]]}, {ret: throw_if_cancelled}]
           - {max_attempts: 2147483647, backoff: 1, max_backoff: 1, handler_timeout: 50, on_error: {do: [[note, errors, [settle, reject, 0]]]}}
         returns: null
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [notes, own, 1], returns: [[until, null]]}
       - {call: [notes, errors, 0], returns: []}
       - {call: [progress, t, g], returns: {members: 0, partitions: [[2, 0, 0]]}}
@@ -117,11 +117,11 @@ cases:
         returns: null
       - {call: [reached, x, 2], returns: null}
       - {call: [open, x], returns: null}
-      - {call: [drain, s, 0], returns: {late: [[0, 0], [1, 0]], idle: false}}
+      - {call: [drain, s, 0], raises: timed_out}
       - {call: [service_wait, s, null], returns: null}
       - {call: [notes, own, 2], returns: [[until, null], [until, null]]}
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 0], [0, 0, 0]]}}
-      - {call: [log, 0], returns: ["service stops before its group is idle: 1"]}
+      - {call: [log, 0], returns: []}
 
   - id: service-does-not-cancel-a-handler-that-is-in-time
     spec: [SV-03, SV-18]

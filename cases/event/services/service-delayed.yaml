@@ -28,7 +28,7 @@ cases:
       - {call: [send, t, b, {time: 5, not_before: 10000000000000}], returns: {partition: 0, offset: -2}}
       - {call: [running, s], returns: true}
       - {call: [start, [next_at, t, h, m, [], 1, 10000000000000]], returns: null}
-      - {call: [notes, end, 1], returns: [[drain, {late: [], idle: true}]]}
+      - {call: [notes, end, 1], returns: [[drain, null]]}
       - {call: [handled, s], returns: [[0, 0, a, 1], [0, 1, b, 1]]}
       - {call: [log, 0], returns: ["drain waits for delayed records: 1"]}
 
@@ -46,8 +46,8 @@ cases:
       - {call: [open, x], returns: null}
       - {call: [log, 1], returns: ["drain waits for delayed records: 1"]}
       - {call: [stop, s, null], returns: []}
-      - {call: [notes, end, 1], returns: [[drain, {late: [], idle: false}]]}
-      - {call: [log, 2], returns: ["drain waits for delayed records: 1", "service stops before its group is idle: 1"]}
+      - {call: [notes, end, 1], returns: [[drain, {raises: timed_out}]]}
+      - {call: [log, 0], returns: ["drain waits for delayed records: 1"]}
 
   - id: service-loop-does-not-warn-of-delayed-records
     spec: [SV-11, SV-12]

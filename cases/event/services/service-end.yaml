@@ -82,15 +82,15 @@ cases:
 
   - id: service-drain-after-the-topic-was-deleted
     spec: [SV-06, SV-12]
-    why: the call ends, and cannot say how many records are left
+    why: the deletion has left no record
     new: [4]
     steps:
       - {call: [create, t, 1], returns: true}
       - {call: [serve, s, t, g, []], returns: null}
       - {call: [delete_topic, t], returns: true}
       - {call: [log, 1], returns: [service ended]}
-      - {call: [drain, s, null], returns: {late: [], idle: false}}
-      - {call: [log, 0], returns: [service ended, service stops before its group is idle]}
+      - {call: [drain, s, null], returns: null}
+      - {call: [log, 0], returns: [service ended]}
 
   - id: service-ends-when-the-broker-is-closed
     spec: [SV-01, SV-08, SV-10]
@@ -138,7 +138,7 @@ cases:
       - {call: [start, [note, other, [drain, s, null]]], returns: null}
       - {call: [progress, t, g], returns: {members: 1, partitions: [[0, 1, 0]]}}
       - {call: [close], returns: null}
-      - {call: [notes, other, 1], returns: [[drain, {late: [], idle: false}]]}
+      - {call: [notes, other, 1], returns: [[drain, {raises: closed}]]}
       - {call: [service_wait, s, null], returns: null}
 
   - id: service-records-are-counted-when-the-broker-is-closed
@@ -183,7 +183,7 @@ cases:
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [publish, t, 0, b], returns: 1}
       - {call: [serve, s, t, g, [{match: a, do: [[settle, reject, 0]]}]], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [close], returns: null}
       - {call: [log, 0], returns: []}
 
@@ -197,7 +197,7 @@ cases:
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [publish, t, 0, b], returns: 1}
       - {call: [serve, s, t, billing, []], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [close], returns: null}
       - {call: [log, 1], returns: ["records were not handled: 2"]}
 

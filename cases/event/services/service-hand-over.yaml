@@ -241,6 +241,6 @@ cases:
       - {call: [create, t, 1], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [consume, l, t, g, [{do: [[serve, r, t, g, [], {member: a}], [note, own, [drain, r, null]], [note, own, [revoked]]], ret: break}], {member: m}], returns: null}
-      - {call: [notes, own, 0], returns: [[drain, {late: [], idle: true}], [revoked, true]]}
+      - {call: [notes, own, 0], returns: [[drain, null], [revoked, true]]}
       - {call: [handled, r], returns: [[0, 0, a, 1]]}
       - {call: [log, 0], returns: []}

@@ -35,18 +35,6 @@ cases:
       - {call: [service_idle, s, null], returns: "a#1"}
       - {call: [service_idle, s, null], returns: null}
 
-  - id: service-makes-three-attempts-by-default
-    spec: [SV-01, SV-02]
-    why: all languages have the same default
-    new: [4]
-    steps:
-      - {call: [create, t, 1], returns: true}
-      - {call: [publish, t, 0, a], returns: 0}
-      - {call: [serve, s, t, g, [{ret: throw}], {backoff: 1}], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
-      - {call: [handled, s], returns: [[0, 0, a, 1], [0, 0, a, 2], [0, 0, a, 3]]}
-      - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1]]}}
-
   - id: service-takes-the-largest-limit-of-attempts
     spec: [SV-01, SV-02]
     why: this number means no limit in every language
@@ -55,7 +43,7 @@ cases:
       - {call: [create, t, 1], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [serve, s, t, g, [{times: 4, ret: throw}], {max_attempts: 2147483647, backoff: 1}], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [handled, s], returns: [[0, 0, a, 1], [0, 0, a, 2], [0, 0, a, 3], [0, 0, a, 4], [0, 0, a, 5]]}
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 0]]}}
 
@@ -84,8 +72,8 @@ cases:
     steps:
       - {call: [create, t, 1], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
-      - {call: [serve, s, t, g, [{do: [[note, own, [revoked]], [note, own, [settle, reject, 0]], [note, own, [settle, ack, 0]], [note, own, [settle, retry, 1]]]}]], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [serve, s, t, g, [{do: [[note, own, [revoked]], [note, own, [settle, reject, 0]], [note, own, [settle, ack, 0]], [note, own, [settle, retry, 1]]]}], {max_attempts: 3}], returns: null}
+      - {call: [drain, s, null], returns: null}
       - {call: [notes, own, 0], returns: [[revoked, false], [settle, true], [settle, false], [settle, false]]}
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1]]}}
       - {call: [log, 0], returns: []}
@@ -98,7 +86,7 @@ cases:
       - {call: [create, t, 1], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [serve, s, t, g, [{times: 1, do: [[note, own, [settle, release, 0]]]}], {max_attempts: 1}], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [notes, own, 0], returns: [[settle, true]]}
       - {call: [handled, s], returns: [[0, 0, a, 1], [0, 0, a, 1]]}
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 0]]}}
@@ -125,8 +113,8 @@ cases:
     steps:
       - {call: [create, t, 1], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
-      - {call: [serve, s, t, g, [{do: [[note, own, [settle, ack, 0]]], ret: throw}]], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [serve, s, t, g, [{do: [[note, own, [settle, ack, 0]]], ret: throw}], {max_attempts: 3}], returns: null}
+      - {call: [drain, s, null], returns: null}
       - {call: [notes, own, 0], returns: [[settle, true]]}
       - {call: [handled, s], returns: [[0, 0, a, 1]]}
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 0]]}}

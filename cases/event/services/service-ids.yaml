@@ -12,7 +12,7 @@ cases:
       - {call: [send, t, b, {time: 5}], returns: {partition: 0, offset: 1}}
       - {call: [send, t, c, {time: 5, id: x}], returns: {partition: 0, offset: 2}}
       - {call: [serve, s, t, g, [{do: [[note, seen, [record]]]}]], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [notes, seen, 0], returns: [[record, {topic: t, partition: 0, offset: 0, payload: a, attempt: 1, attributes: {time: 1700000000123, key: "kö", headers: [[b, "1"], [a, "é"]], id: "order-ß7"}}], [record, {topic: t, partition: 0, offset: 1, payload: b, attempt: 1, attributes: {time: 5, key: "", headers: []}}], [record, {topic: t, partition: 0, offset: 2, payload: c, attempt: 1, attributes: {time: 5, key: "", headers: [], id: x}}]]}
 
   - id: service-handler-gets-the-id-with-binary
@@ -25,7 +25,7 @@ cases:
       - {call: [send, t, b, {time: 5}], returns: {partition: 0, offset: 1}}
       - {call: [send, t, c, {time: 5, id: x}], returns: {partition: 0, offset: 2}}
       - {call: [serve, s, t, g, [{do: [[note, seen, [record]]]}]], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [notes, seen, 0], returns: [[record, {topic: t, partition: 0, offset: 0, payload: {hex: ff00}, attempt: 1, attributes: {time: 1700000000123, key: "kö", headers: [[b, "1"], [a, "é"]], id: "order-ß7"}}], [record, {topic: t, partition: 0, offset: 1, payload: b, attempt: 1, attributes: {time: 5, key: "", headers: []}}], [record, {topic: t, partition: 0, offset: 2, payload: c, attempt: 1, attributes: {time: 5, key: "", headers: [], id: x}}]]}
 
   - id: service-loop-gets-the-id
@@ -73,7 +73,7 @@ cases:
       - {call: [create, u, 1], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [serve, s, t, g, [{times: 1, do: [[note, sent, [send, u, b, {time: 5, id: x}]]], ret: throw}, {do: [[note, sent, [send, u, b, {time: 5, id: x}]]]}], {backoff: 1}], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [notes, sent, 0], returns: [[send, {partition: 0, offset: 0}], [send, {partition: 0, offset: 0, duplicate: true}]]}
 
   - id: service-drain-ends-with-cancel
@@ -87,7 +87,7 @@ cases:
       - {call: [start, [note, end, [drain, s, null]]], returns: null}
       - {call: [log, 1], returns: ["drain waits for delayed records: 1"]}
       - {call: [cancel, t, x], returns: true}
-      - {call: [notes, end, 1], returns: [[drain, {late: [], idle: true}]]}
+      - {call: [notes, end, 1], returns: [[drain, null]]}
       - {call: [handled, s], returns: []}
 
   - id: service-wakes-for-a-replaced-record

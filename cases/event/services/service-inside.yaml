@@ -49,7 +49,7 @@ cases:
 
   - id: service-handler-drains-its-own-service
     spec: [SV-05, SV-06]
-    why: the call only stops, and the warning leaves out the caller's record
+    why: the call only stops, and fails because a record waits
     new: [4]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -57,10 +57,10 @@ cases:
       - {call: [publish, t, 0, b], returns: 1}
       - {call: [serve, s, t, g, [{do: [[note, own, [drain, s, null]]]}]], returns: null}
       - {call: [service_wait, s, null], returns: null}
-      - {call: [notes, own, 0], returns: [[drain, {late: [], idle: false}]]}
+      - {call: [notes, own, 0], returns: [[drain, {raises: timed_out}]]}
       - {call: [handled, s], returns: [[0, 0, a, 1]]}
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 0]]}}
-      - {call: [log, 0], returns: ["service stops before its group is idle: 1"]}
+      - {call: [log, 0], returns: []}
 
   - id: service-handler-waits-for-its-own-service
     spec: [SV-05]
@@ -135,14 +135,14 @@ cases:
 
   - id: service-handler-drains-another-service-of-its-group
     spec: [SV-05]
-    why: the group cannot become idle while the caller holds a record
+    why: the call only stops, and the caller's own record is not left
     new: [4]
     steps:
       - {call: [create, t, 2], returns: true}
       - {call: [serve, s, t, g, [{do: [[note, own, [drain, r, null]]]}], {member: a}], returns: null}
       - {call: [serve, r, t, g, [], {member: b}], returns: null}
       - {call: [publish, t, 0, a], returns: 0}
-      - {call: [notes, own, 1], returns: [[drain, {late: [], idle: false}]]}
+      - {call: [notes, own, 1], returns: [[drain, null]]}
       - {call: [service_wait, r, null], returns: null}
       - {call: [service_idle, s, null], returns: null}
       - {call: [progress, t, g], returns: {members: 1, partitions: [[1, 0, 0], [0, 0, 0]]}}
@@ -223,7 +223,7 @@ cases:
       - {call: [create, t, 1], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [consume, l, t, g, [{do: [[serve, r, t, g, [], {member: z}], [note, own, [drain, r, null]], [note, own, [settle, ack, 0]]], ret: break}], {member: m}], returns: null}
-      - {call: [notes, own, 0], returns: [[drain, {late: [], idle: false}], [settle, true]]}
+      - {call: [notes, own, 0], returns: [[drain, null], [settle, true]]}
       - {call: [service_wait, r, null], returns: null}
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 0]]}}
 

@@ -17,7 +17,7 @@ cases:
       - {call: [handled, s], returns: [[0, 0, a, 1], [1, 0, c, 1]]}
       - {call: [progress, t, g], returns: {members: 1, partitions: [[0, 0, 0], [0, 0, 0]]}}
       - {call: [open, x], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [progress, t, g], returns: {members: 0, partitions: [[2, 0, 0], [1, 0, 0]]}}
 
   - id: service-warns-only-about-its-own-workers
@@ -40,7 +40,7 @@ cases:
       - {call: [create, t, 1], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [serve, s, t, g, [{ret: throw}], {member: m, max_attempts: 24, backoff: 1, max_backoff: 2, jitter: true}], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [causes, t, g], returns: [[0, 0, "threw a#24", m]]}
 
   - id: service-refuses-a-member-that-is-in-the-group
@@ -126,3 +126,42 @@ cases:
       - {call: [next, u, g, m, [], 1, 10], returns: {settled: [], records: []}}
       - {call: [handled, s], returns: [[0, 0, a, 1], [1, 0, b, 1]]}
       - {call: [handled, r], returns: [[0, 0, a, 1]]}
+
+  - id: service-retries-for-an-hour-with-every-constructor
+    spec: [SV-01, SV-25]
+    why: one back-off of 30 seconds and 60 of a minute are the fewest that reach an hour
+    new: [9]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [serve, s, t, g, [{ret: throw}], {member: m, backoff: 30000, jitter: false}], returns: null}
+      - {for: i, from: 1, to: 61, each: [{call: [until, [retry_record_now, t, g, 0, 0], true], returns: null}]}
+      - {call: [drain, s, null], returns: null}
+      - {call: [causes, t, g], returns: [[0, 0, "threw a#62", m]]}
+
+  - id: service-has-jitter-with-every-constructor
+    spec: [SV-01, SV-25]
+    why: one shortened back-off is less than an hour, and two are not
+    new: [9]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [serve, s, t, g, [{ret: throw}], {member: m, backoff: 3600000}], returns: null}
+      - {for: i, from: 1, to: 2, each: [{call: [until, [retry_record_now, t, g, 0, 0], true], returns: null}]}
+      - {call: [drain, s, null], returns: null}
+      - {call: [causes, t, g], returns: [[0, 0, "threw a#3", m]]}
+
+  - id: service-takes-the-order-of-its-group-with-every-constructor
+    spec: [SV-01, SV-11]
+    why: only a new group is ordered by partition
+    new: [9]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [create_group, t, g, key], returns: true}
+      - {call: [consume, l, t, g, [{ret: break}]], returns: null}
+      - {call: [serve, s, t, g, []], returns: null}
+      - {call: [drain, s, null], returns: null}
+      - {call: [handled, s], returns: [[0, 0, a, 1]]}
+      - {call: [serve, r, t, h, []], returns: null}
+      - {call: [create_group, t, h, key], raises: invalid_argument}

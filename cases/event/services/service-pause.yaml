@@ -37,7 +37,7 @@ cases:
       - {call: [running, s], returns: true}
       - {call: [handled, s], returns: []}
       - {call: [resume, t, g], returns: true}
-      - {call: [notes, end, 1], returns: [[drain, {late: [], idle: true}]]}
+      - {call: [notes, end, 1], returns: [[drain, null]]}
       - {call: [handled, s], returns: [[0, 0, a, 1], [0, 1, b, 1]]}
       - {call: [log, 0], returns: ["drain waits for a paused group: 1"]}
 
@@ -54,7 +54,7 @@ cases:
       - {call: [pause, t, g], returns: true}
       - {call: [log, 2], returns: ["drain waits for delayed records: 1", "drain waits for a paused group: 1"]}
       - {call: [stop, s, null], returns: []}
-      - {call: [notes, end, 1], returns: [[drain, {late: [], idle: false}]]}
+      - {call: [notes, end, 1], returns: [[drain, {raises: timed_out}]]}
 
   - id: service-drain-of-an-idle-paused-group-logs-nothing
     spec: [SV-06, EX-42]
@@ -64,7 +64,7 @@ cases:
       - {call: [create, t, 1], returns: true}
       - {call: [serve, s, t, g, []], returns: null}
       - {call: [pause, t, g], returns: true}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [log, 0], returns: []}
 
   - id: service-replays-a-history

@@ -26,7 +26,7 @@ cases:
       - {call: [create, t, 16], returns: true}
       - {call: [publish_many, t, [{for: i, from: 0, to: 127, each: [[$(i/8), p$(i)]]}]], returns: [{for: i, from: 0, to: 127, each: [$(i%8)]}]}
       - {call: [serve, s, t, g, [], {workers: 3, prefetch: 8}], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [handled, s], returns: [{for: i, from: 0, to: 127, each: [[$(i/8), $(i%8), p$(i), 1]]}]}
       - {call: [progress, t, g], returns: {members: 0, partitions: [{for: i, from: 0, to: 15, each: [[8, 0, 0]]}]}}
       - {call: [log, 0], returns: []}
@@ -40,7 +40,7 @@ cases:
       - {for: i, from: 0, to: 15, each: [{call: [send, t, a$(i), {time: 5, key: a, partition: 0}], returns: {partition: 0, offset: $(i)}}]}
       - {call: [publish_many, t, [{for: i, from: 0, to: 99, each: [[1, p]]}]], returns: [{for: i, from: 0, to: 99, each: [$(i)]}]}
       - {call: [serve, s, t, g, [{match: p, do: [[note, others, [header, h]]]}, {do: [[note, a, [record]]]}], {workers: 3, order: key, prefetch: 64}], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - call: [notes, a, 0]
         returns: [{for: i, from: 0, to: 15, each: [[record, {topic: t, partition: 0, offset: $(i), payload: a$(i), attempt: 1, attributes: {time: 5, key: a, headers: []}}]]}]
       - {call: [notes, others, 0], returns: [{for: i, from: 0, to: 99, each: [[header, ""]]}]}
@@ -92,7 +92,7 @@ cases:
       - {call: [start, [stop, s, 1]], returns: null}
       - {call: [until, [running, s], false], returns: null}
       - {call: [serve, r, t, g, [{do: [[note, rest, [revoked]]]}]], returns: null}
-      - {call: [drain, r, null], returns: {late: [], idle: true}}
+      - {call: [drain, r, null], returns: null}
       - {call: [notes, rest, 0], returns: [{for: i, from: 70, to: 127, each: [[revoked, false]]}]}
       - {call: [open, x], returns: null}
       - {call: [service_wait, s, null], returns: null}
@@ -112,7 +112,7 @@ cases:
       - {call: [open, x], returns: null}
       - {call: [reached, z, 1], returns: null}
       - {call: [open, z], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [notes, late, 0], returns: []}
 
   - id: service-prefetch-begins-no-record-in-a-pause
@@ -131,7 +131,7 @@ cases:
       - {call: [next, u, g, m, [], 1, 10], returns: {settled: [], records: []}}
       - {call: [notes, late, 0], returns: []}
       - {call: [resume, t, g], returns: true}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [handled, s], returns: [{for: i, from: 0, to: 127, each: [[$(i/2), $(i%2), p, 1]]}]}
 
   - id: service-prefetch-begins-no-record-of-a-deleted-group
@@ -174,7 +174,7 @@ cases:
       - {call: [serve, r, t, g, [{do: [[note, rest, [revoked]]]}], {order: key, prefetch: 64}], returns: null}
       - {call: [notes, rest, 29], returns: [{for: i, from: 71, to: 99, each: [[revoked, false]]}]}
       - {call: [open, x], returns: null}
-      - {call: [drain, r, null], returns: {late: [], idle: true}}
+      - {call: [drain, r, null], returns: null}
       - {call: [notes, rest, 0], returns: [{for: i, from: 71, to: 99, each: [[revoked, false]]}]}
       - {call: [notes, late, 0], returns: []}
 
@@ -186,7 +186,7 @@ cases:
       - {call: [create, t, 16], returns: true}
       - {call: [publish_many, t, [{for: i, from: 0, to: 127, each: [[$(i/8), p$(i)]]}]], returns: [{for: i, from: 0, to: 127, each: [$(i%8)]}]}
       - {call: [serve, s, t, g, [{match: p5, ret: throw}, {match: p14, times: 1, ret: throw}], {member: m, max_attempts: 2, backoff: 1, prefetch: 64}], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - call: [handled, s]
         returns:
           - {for: i, from: 0, to: 5, each: [[0, $(i), p$(i), 1]]}
@@ -207,5 +207,5 @@ cases:
       - {call: [reached, x, 1], returns: null}
       - {call: [causes, t, g], returns: [[0, 70, bad, m]]}
       - {call: [open, x], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [progress, t, g], returns: {members: 0, partitions: [[100, 0, 1]]}}

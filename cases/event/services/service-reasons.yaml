@@ -10,7 +10,7 @@ cases:
       - {call: [create, t, 1], returns: true}
       - {call: [publish, t, 0, "größe ✓"], returns: 0}
       - {call: [serve, s, t, g, [{ret: throw}], {member: m, max_attempts: 2, backoff: 1}], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [causes, t, g], returns: [[0, 0, "threw größe ✓#2", m]]}
 
   - id: service-handler-rejects-with-a-reason
@@ -30,7 +30,7 @@ cases:
           - [{match: a, do: [[settle, reject, 0, "größe\n\0✓"]]}, {match: b, do: [[settle, reject, 0]]}, {do: [[settle, reject, 0, {repeat: é, times: 5000}]]}]
           - {member: m}
         returns: null
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [causes, t, g], returns: [[0, 0, "größe\n\0✓", m], [0, 1, "", m], [0, 2, {repeat: é, times: 256}, m]]}
       - {call: [log, 0], returns: []}
 
@@ -53,7 +53,7 @@ cases:
             - {do: [[settle, retry, 1]]}
           - {member: m, max_attempts: 2, backoff: 1}
         returns: null
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [causes, t, g], returns: [[0, 0, still busy, m], [0, 1, "", m]]}
 
   - id: service-keeps-the-reason-of-the-first-settlement
@@ -64,7 +64,7 @@ cases:
       - {call: [create, t, 1], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [serve, s, t, g, [{do: [[settle, reject, 0, first], [settle, reject, 0, second]], ret: throw}], {member: m, max_attempts: 1}], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [causes, t, g], returns: [[0, 0, first, m]]}
 
   - id: service-on-error-gives-its-own-reason
@@ -75,7 +75,7 @@ cases:
       - {call: [create, t, 1], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [serve, s, t, g, [{ret: throw}], {member: m, on_error: {do: [[settle, reject, 0, no credit]]}}], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [causes, t, g], returns: [[0, 0, no credit, m]]}
 
   - id: service-keeps-the-handlers-reason-after-on-error
@@ -86,10 +86,10 @@ cases:
       - {call: [create, t, 1], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [serve, s, t, g, [{ret: throw}], {member: m, max_attempts: 1, on_error: {ret: true}}], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [publish, t, 0, b], returns: 1}
       - {call: [serve, r, t, g, [{ret: throw}], {member: o, max_attempts: 1, on_error: {ret: throw}}], returns: null}
-      - {call: [drain, r, null], returns: {late: [], idle: true}}
+      - {call: [drain, r, null], returns: null}
       - {call: [causes, t, g], returns: [[0, 0, "threw a#1", m], [0, 1, "threw b#1", o]]}
 
   - id: service-loop-gives-reasons

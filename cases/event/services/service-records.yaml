@@ -12,7 +12,7 @@ cases:
       - {call: [send, t, "y", {time: 1700000000123, key: "kö", headers: [[b, "1"], [a, "é"], [b, "2"]], partition: 3}], returns: {partition: 3, offset: 1}}
       - {call: [publish, t, 3, z], returns: 2}
       - {call: [serve, s, t, g, [{match: "y", times: 1, do: [[note, seen, [record]], [note, found, [header, b]], [note, found, [header, a]], [note, found, [header, c]], [fail]]}, {match: z, do: [[note, seen, [record]], [note, found, [header, b]]]}, {do: [[note, seen, [record]]]}], {backoff: 1}], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - call: [notes, seen, 0]
         returns:
           - [record, {topic: t, partition: 3, offset: 0, payload: x, attempt: 1, attributes: {time: 0, key: "", headers: []}}]
@@ -86,7 +86,7 @@ cases:
       - {call: [send, t, {hex: ff00}, {time: 1700000000123, key: {hex: fe}, headers: [[b, {hex: "80"}], [a, text], [b, "2"]], partition: 3}], returns: {partition: 3, offset: 1}}
       - {call: [publish, t, 3, z], returns: 2}
       - {call: [serve, s, t, g, [{match: {hex: ff00}, times: 1, do: [[note, seen, [record]], [note, found, [header, b]], [note, found, [header, a]], [note, found, [header, c]], [fail]]}, {match: z, do: [[note, seen, [record]], [note, found, [header, b]]]}, {do: [[note, seen, [record]]]}], {backoff: 1}], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - call: [notes, seen, 0]
         returns:
           - [record, {topic: t, partition: 3, offset: 0, payload: x, attempt: 1, attributes: {time: 0, key: "", headers: []}}]
@@ -207,7 +207,7 @@ cases:
       - {call: [create, t, 1], returns: true}
       - {call: [publish_many, t, [[0, a], [0, b]]], returns: [0, 1]}
       - {call: [serve, s, t, g, [{match: a, do: [[note, own, [fail, busy]], [note, own, [fail, again]]]}, {do: [[note, own, [fail]], [note, own, [fail]]]}], {member: m, max_attempts: 1}], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [notes, own, 0], returns: [[fail, true], [fail, false], [fail, true], [fail, false]]}
       - {call: [causes, t, g], returns: [[0, 0, busy, m], [0, 1, "", m]]}
       - {call: [log, 0], returns: []}

@@ -10,9 +10,9 @@ cases:
     steps:
       - {call: [create, t, 1], returns: true}
       - {call: [publish_many, t, [[0, a], [0, b]]], returns: [0, 1]}
-      - {call: [serve, s, t, g, [{ret: throw}], {member: m, retry_for: 14400000, backoff: 3600000}], returns: null}
+      - {call: [serve, s, t, g, [{ret: throw}], {jitter: false, member: m, retry_for: 14400000, backoff: 3600000}], returns: null}
       - {for: i, from: 0, to: 7, each: [{call: [until, [retry_record_now, t, g, 0, $(i/4)], true], returns: null}]}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [causes, t, g], returns: [[0, 0, "threw a#5", m], [0, 1, "threw b#5", m]]}
 
   - id: retry-for-belongs-to-the-record-by-key
@@ -25,21 +25,8 @@ cases:
       - {call: [send, t, a2, {time: 5, key: a}], returns: {partition: 0, offset: 1}}
       - {call: [serve, s, t, g, [{ret: throw}], {member: m, order: key, retry_for: 11400000, backoff: 3600000, max_backoff: 86400000}], returns: null}
       - {for: i, from: 0, to: 5, each: [{call: [until, [retry_record_now, t, g, 0, $(i/3)], true], returns: null}]}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [causes, t, g], returns: [[0, 0, "threw a1#4", m], [0, 1, "threw a2#4", m]]}
-
-  - id: retry-for-leaves-the-other-defaults-alone
-    spec: [SV-25, SV-01]
-    why: the broker is not from at, so these back-offs have no jitter and do not double
-    new: [4]
-    steps:
-      - {call: [create, t, 1], returns: true}
-      - {call: [publish, t, 0, a], returns: 0}
-      - {call: [serve, s, t, g, [{ret: throw}], {member: m, retry_for: 300000, backoff: 30000}], returns: null}
-      - {for: i, from: 1, to: 10, each: [{call: [until, [retry_record_now, t, g, 0, 0], true], returns: null}]}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
-      - {call: [causes, t, g], returns: [[0, 0, "threw a#11", m]]}
-      - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: partition, in_flight: 0, retrying: 0, held_back: 0}]}}
 
   - id: retry-for-counts-slow-attempts-but-not-the-first
     spec: [SV-25, SV-15]
@@ -49,7 +36,7 @@ cases:
       - {call: [create, t, 1], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [serve, s, t, g, [{do: [[gate, x]]}], {retry_for: 10, backoff: 1, handler_timeout: 20}], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [dead_letters, t, g], returns: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 2, delivery: 2}]}
 
   - id: retry-for-counts-the-rest-of-a-retry-but-not-of-a-release
@@ -61,7 +48,7 @@ cases:
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [serve, s, t, g, [{times: 1, do: [[settle, retry, 3600000]]}, {times: 1, do: [[settle, release, 86400000]]}, {do: [[settle, retry, 3600000, late]]}], {member: m, retry_for: 7200000}], returns: null}
       - {for: i, from: 1, to: 3, each: [{call: [until, [retry_record_now, t, g, 0, 0], true], returns: null}]}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [handled, s], returns: [[0, 0, a, 1], [0, 0, a, 2], [0, 0, a, 2], [0, 0, a, 3]]}
       - {call: [causes, t, g], returns: [[0, 0, late, m]]}
 
@@ -74,8 +61,8 @@ cases:
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [serve, s, t, g, [{ret: throw}], {member: m, max_attempts: 3, retry_for: 315360000000, backoff: 1}], returns: null}
       - {call: [serve, r, t, h, [{ret: throw}], {member: m, max_attempts: 3, retry_for: 1, backoff: 1}], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
-      - {call: [drain, r, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
+      - {call: [drain, r, null], returns: null}
       - {call: [causes, t, g], returns: [[0, 0, "threw a#3", m]]}
       - {call: [causes, t, h], returns: [[0, 0, "threw a#2", m]]}
 
@@ -90,9 +77,9 @@ cases:
         from: 1
         to: 3
         each:
-          - {call: [consume, l, t, g, [{ret: throw}], {retry_for: 10800000, backoff: 3600000}], returns: "a#$(i)"}
+          - {call: [consume, l, t, g, [{ret: throw}], {jitter: false, retry_for: 10800000, backoff: 3600000}], returns: "a#$(i)"}
           - {call: [retry_now, t, g], returns: 1}
-      - {call: [consume, l, t, g, [{ret: throw}], {retry_for: 10800000, backoff: 3600000}], returns: "a#4"}
+      - {call: [consume, l, t, g, [{ret: throw}], {jitter: false, retry_for: 10800000, backoff: 3600000}], returns: "a#4"}
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1]]}}
 
   - id: retry-for-counts-the-backoff-of-a-batch
@@ -102,10 +89,10 @@ cases:
     steps:
       - {call: [create, t, 1], returns: true}
       - {call: [publish_many, t, [[0, a], [0, b]]], returns: [0, 1]}
-      - {call: [consume, l, t, g, [{ret: throw}], {order: key, retry_for: 3600000, backoff: 3600000, batches: [2, 0]}], returns: "a#1"}
+      - {call: [consume, l, t, g, [{ret: throw}], {jitter: false, order: key, retry_for: 3600000, backoff: 3600000, batches: [2, 0]}], returns: "a#1"}
       - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: key, in_flight: 0, retrying: 2, held_back: 0}]}}
       - {call: [retry_now, t, g], returns: 2}
-      - {call: [consume, l, t, g, [{ret: throw}], {order: key, retry_for: 3600000, backoff: 3600000, batches: [2, 0]}], returns: "a#2"}
+      - {call: [consume, l, t, g, [{ret: throw}], {jitter: false, order: key, retry_for: 3600000, backoff: 3600000, batches: [2, 0]}], returns: "a#2"}
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 1, 1]]}}
 
   - id: retry-for-begins-again-for-a-dead-letter
@@ -114,8 +101,8 @@ cases:
     new: [4]
     steps:
       - {call: [create, t, 1], returns: true}
-      - {call: [serve, s, t, g, [{ret: throw}], {member: m, retry_for: 7200000, backoff: 3600000}], returns: null}
-      - {call: [serve, r, t, k, [{ret: throw}], {member: m, retry_for: 7200000, backoff: 3600000, order: key}], returns: null}
+      - {call: [serve, s, t, g, [{ret: throw}], {jitter: false, member: m, retry_for: 7200000, backoff: 3600000}], returns: null}
+      - {call: [serve, r, t, k, [{ret: throw}], {jitter: false, member: m, retry_for: 7200000, backoff: 3600000, order: key}], returns: null}
       - {call: [publish, t, 0, a], returns: 0}
       - for: j
         from: 1
@@ -161,7 +148,7 @@ cases:
       - {call: [next_at, t, h, m, [{for: i, from: 4, to: 6, each: [[0, $(i), retry, 1]]}], 0, 5], returns: {settled: [1, 1, 1], records: []}}
       - {call: [consume, l, t, g, [], {order: key, retry_for: 3600000, timeout: 1}], returns: null}
       - {call: [handled, l], returns: [{for: i, from: 0, to: 2, each: [[0, $(i), x, 2], [0, $(i+3), x, 1]]}]}
-      - {call: [consume, k, t, h, [], {order: key, timeout: 1}], returns: null}
+      - {call: [consume, k, t, h, [], {order: key, max_attempts: 3, timeout: 1}], returns: null}
       - {call: [handled, k], returns: [{for: i, from: 0, to: 5, each: [[0, $(i), x, $(2-i/3)]]}]}
 
   - id: retry-for-makes-drain-log-a-failure-that-comes-meanwhile
@@ -178,7 +165,7 @@ cases:
       - {call: [log, 2], returns: ["drain waits for delayed records: 1", "drain waits for retries: 1"]}
       - {call: [cancel, t, x], returns: true}
       - {call: [retry_now, t, g], returns: 1}
-      - {call: [notes, end, 1], returns: [[drain, {late: [], idle: true}]]}
+      - {call: [notes, end, 1], returns: [[drain, null]]}
 
   - id: retry-for-refuses-wrong-times
     spec: [SV-25]

@@ -56,9 +56,9 @@ cases:
     steps:
       - {call: [create, t, 1], returns: true}
       - {call: [publish_many, t, [[0, a], [0, b]]], returns: [0, 1]}
-      - call: [serve, s, t, g, [{match: a, times: 9, do: [[settle, release, 0]]}, {match: b, times: 25, do: [[settle, release, 0]]}]]
+      - call: [serve, s, t, g, [{match: a, times: 9, do: [[settle, release, 0]]}, {match: b, times: 25, do: [[settle, release, 0]]}], {max_attempts: 3}]
         returns: null
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [log, 1], returns: ["record keeps coming back without an attempt offset=1"]}
 
   - id: service-names-one-of-the-records-that-are-released-with-a-delay
@@ -69,9 +69,9 @@ cases:
     steps:
       - {call: [create, t, 1], returns: true}
       - {call: [publish_many, t, [[0, a], [0, b]]], returns: [0, 1]}
-      - call: [serve, s, t, g, [{match: a, times: 10, do: [[settle, release, 1]]}, {match: b, times: 10, do: [[settle, release, 1]]}]]
+      - call: [serve, s, t, g, [{match: a, times: 10, do: [[settle, release, 1]]}, {match: b, times: 10, do: [[settle, release, 1]]}], {max_attempts: 3}]
         returns: null
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [log, 1], returns: ["record keeps coming back without an attempt offset=0"]}
 
   - id: service-counts-the-releases-of-each-attempt
@@ -82,7 +82,7 @@ cases:
     steps:
       - {call: [create, t, 1], returns: true}
       - {call: [publish_many, t, [[0, a], [0, b]]], returns: [0, 1]}
-      - call: [serve, s, t, g, [{match: a, times: 6, do: [[settle, release, 0]]}, {match: a, times: 1, do: [[settle, retry, 0]]}, {match: a, times: 6, do: [[settle, release, 0]]}, {match: b, times: 10, do: [[settle, release, 0]]}]]
+      - call: [serve, s, t, g, [{match: a, times: 6, do: [[settle, release, 0]]}, {match: a, times: 1, do: [[settle, retry, 0]]}, {match: a, times: 6, do: [[settle, release, 0]]}, {match: b, times: 10, do: [[settle, release, 0]]}], {max_attempts: 3}]
         returns: null
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [log, 1], returns: ["record keeps coming back without an attempt offset=1"]}

@@ -51,7 +51,7 @@ cases:
       - {call: [serve, s, t, g, [{times: 1, ret: throw}], {backoff: 1}], returns: null}
       - {call: [start, [note, end, [run, [s]]]], returns: null}
       - {call: [publish, t, 0, a], returns: 0}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [notes, end, 1], returns: [[run, null]]}
 
   - id: run-raises-a-failure-that-came-before-it

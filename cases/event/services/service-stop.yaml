@@ -85,7 +85,7 @@ cases:
       - {call: [create, t, 1], returns: true}
       - {call: [serve, s, t, g, [], {on_assigned: {do: [[gate, x]]}, on_revoked: {do: [[note, lost, [argument]]]}}], returns: null}
       - {call: [reached, x, 1], returns: null}
-      - {call: [drain, s, 0], returns: {late: [], idle: true}}
+      - {call: [drain, s, 0], returns: null}
       - {call: [service_wait, s, 0], returns: null}
       - {call: [notes, lost, 0], returns: []}
 
@@ -158,10 +158,10 @@ cases:
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [publish, t, 0, b], returns: 1}
       - {call: [publish, t, 1, c], returns: 0}
-      - {call: [serve, s, t, g, [{match: a, times: 1, ret: throw}], {backoff: 1}], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [serve, s, t, g, [{match: a, times: 1, ret: throw}], {max_attempts: 3, backoff: 1}], returns: null}
+      - {call: [drain, s, null], returns: null}
       - {call: [running, s], returns: false}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [progress, t, g], returns: {members: 0, partitions: [[2, 0, 0], [1, 0, 0]]}}
       - {call: [log, 0], returns: ["handler failed: retry"]}
 
@@ -175,9 +175,9 @@ cases:
       - {call: [publish, t, 0, b], returns: 1}
       - {call: [serve, s, t, g, [{do: [[gate, x]]}]], returns: null}
       - {call: [reached, x, 1], returns: null}
-      - {call: [drain, s, 0], returns: {late: [[0, 0]], idle: false}}
+      - {call: [drain, s, 0], raises: timed_out}
       - {call: [progress, t, g], returns: {members: 0, partitions: [[0, 0, 0]]}}
-      - {call: [log, 0], returns: ["service stops before its group is idle: 2"]}
+      - {call: [log, 0], returns: []}
 
   - id: service-drain-after-stop-does-not-wait
     spec: [SV-06, SV-12]
@@ -188,9 +188,9 @@ cases:
       - {call: [serve, s, t, g, []], returns: null}
       - {call: [stop, s, null], returns: []}
       - {call: [publish, t, 0, a], returns: 0}
-      - {call: [drain, s, null], returns: {late: [], idle: false}}
+      - {call: [drain, s, null], raises: timed_out}
       - {call: [handled, s], returns: []}
-      - {call: [log, 0], returns: ["service stops before its group is idle: 1"]}
+      - {call: [log, 0], returns: []}
 
   - id: service-drain-ends-when-another-thread-stops
     spec: [SV-06]
@@ -199,13 +199,13 @@ cases:
     steps:
       - {call: [create, t, 1], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
-      - {call: [serve, s, t, g, [{ret: throw}], {backoff: 3600000}], returns: null}
+      - {call: [serve, s, t, g, [{ret: throw}], {max_attempts: 3, backoff: 3600000}], returns: null}
       - {call: [service_idle, s, null], returns: "a#1"}
       - {call: [start, [note, other, [drain, s, null]]], returns: null}
       - {call: [progress, t, g], returns: {members: 1, partitions: [[0, 1, 0]]}}
       - {call: [stop, s, null], returns: []}
-      - {call: [notes, other, 1], returns: [[drain, {late: [], idle: false}]]}
-      - {call: [log, 0], returns: ["handler failed: retry", "service stops before its group is idle: 1"]}
+      - {call: [notes, other, 1], returns: [[drain, {raises: timed_out}]]}
+      - {call: [log, 0], returns: ["handler failed: retry"]}
 
   - id: service-drain-ends-when-dead-letters-are-full
     spec: [SV-06]
@@ -218,13 +218,13 @@ cases:
       - {call: [service_idle, s, null], returns: null}
       - {call: [publish, t, 0, b], returns: 1}
       - {call: [start, [open, x]], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: false}}
+      - {call: [drain, s, null], raises: timed_out}
       - {call: [running, s], returns: false}
       - {call: [wait_idle, t, g], raises: timed_out}
 
   - id: service-drain-reports-a-late-handler-of-an-idle-group
     spec: [SV-04, SV-06]
-    why: the record is settled, but its handler still runs
+    why: no record is left, so only stop reports the handler that still runs
     new: [4]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -232,4 +232,5 @@ cases:
       - {call: [serve, s, t, g, [{do: [[settle, ack, 0], [gate, x]]}]], returns: null}
       - {call: [reached, x, 1], returns: null}
       - {call: [wait_idle, t, g], returns: null}
-      - {call: [drain, s, 0], returns: {late: [[0, 0]], idle: false}}
+      - {call: [drain, s, 0], returns: null}
+      - {call: [stop, s, 0], returns: [[0, 0]]}

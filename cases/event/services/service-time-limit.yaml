@@ -26,7 +26,7 @@ cases:
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [publish, t, 0, b], returns: 1}
       - {call: [serve, s, t, g, [{do: [[gate, x]]}], {max_attempts: 2, backoff: 1, handler_timeout: 5}], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [reached, x, 4], returns: null}
       - {call: [log, 4], returns: ["handler timed out: retry", "handler timed out: dead letter", "handler timed out: retry", "handler timed out: dead letter"]}
       - {call: [progress, t, g], returns: {members: 0, partitions: [[2, 0, 2]]}}
@@ -40,7 +40,7 @@ cases:
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [publish, t, 0, b], returns: 1}
       - {call: [serve, s, t, g, [{times: 1, do: [[gate, x]]}], {max_attempts: 2147483647, backoff: 1, max_backoff: 1, handler_timeout: 50}], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [progress, t, g], returns: {members: 0, partitions: [[2, 0, 0]]}}
 
   - id: service-ignores-what-an-overdue-handler-does
@@ -66,7 +66,7 @@ cases:
       - {call: [create, t, 1], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [serve, s, t, g, [{do: [[until, [revoked], true]]}], {member: m, max_attempts: 1, handler_timeout: 5}], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [causes, t, g], returns: [[0, 0, "timed out after 5 ms", m]]}
       - {call: [log, 1], returns: ["handler timed out: dead letter"]}
 
@@ -95,7 +95,7 @@ cases:
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [publish, t, 0, b], returns: 1}
       - {call: [serve, s, t, g, [{do: [[settle, reject, 0], [gate, x]]}], {max_attempts: 1, handler_timeout: 20}], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [progress, t, g], returns: {members: 0, partitions: [[2, 0, 2]]}}
 
   - id: service-ends-a-hand-over-at-the-time-limit
@@ -123,9 +123,9 @@ cases:
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [publish, t, 0, b], returns: 1}
       - {call: [serve, s, t, g, [{match: a, ret: throw}], {member: m, max_attempts: 1, handler_timeout: 86400000}], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [publish, t, 0, c], returns: 2}
-      - {call: [consume, l, t, g, [], {handler_timeout: 86400000, timeout: 1}], returns: null}
+      - {call: [consume, l, t, g, [], {max_attempts: 3, handler_timeout: 86400000, timeout: 1}], returns: null}
       - {call: [progress, t, g], returns: {members: 0, partitions: [[3, 0, 1]]}}
       - {call: [causes, t, g], returns: [[0, 0, "threw a#1", m]]}
       - {call: [log, 0], returns: ["handler failed: dead letter"]}
@@ -151,7 +151,7 @@ cases:
       - {call: [create, t, 1], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [serve, s, t, g, [{do: [[until, [revoked], true]]}], {max_attempts: 66, backoff: 1, max_backoff: 1, handler_timeout: 1}], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [service_wait, s, null], returns: null}
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 1]]}}
 

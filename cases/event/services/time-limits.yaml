@@ -120,12 +120,12 @@ cases:
       - {call: [serve, s, t, g, [{do: [[gate, x], {for: i, from: 1, to: 3, each: [[next, u, g, m, [], 1, 30]]}]}]], returns: null}
       - {call: [reached, x, 1], returns: null}
       - {call: [open, x], returns: null}
-      - {call: [drain, s, 8000], returns: {late: [], idle: true}}
+      - {call: [drain, s, 8000], returns: null}
       - {call: [publish, t, 0, b], returns: 1}
       - {call: [serve, r, t, g, [{do: [[gate, z]]}]], returns: null}
       - {call: [reached, z, 1], returns: null}
       - {call: [start, [note, end, [drain, r, 12]]], returns: null}
-      - {call: [notes, end, 1], returns: [[drain, {late: [[0, 1]], idle: false}]]}
+      - {call: [notes, end, 1], returns: [[drain, {raises: timed_out}]]}
 
   - id: service-wait-idle-has-its-limit
     spec: [SV-07]

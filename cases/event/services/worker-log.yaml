@@ -44,10 +44,10 @@ cases:
       - {call: [send, t, b, {time: 5, id: b}], returns: {partition: 0, offset: 1}}
       - {call: [send, t, c, {time: 5, id: c}], returns: {partition: 0, offset: 2}}
       - {call: [serve, s, t, g, [{match: a, do: [[settle, reject, 0]]}, {match: b, do: [[settle, retry, 1]]}, {ret: throw}], {max_attempts: 1}], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [send, t, d, {time: 5, id: d}], returns: {partition: 0, offset: 3}}
       - {call: [serve, r, t, g, [{ret: throw}], {max_attempts: 1, on_error: {ret: true}}], returns: null}
-      - {call: [drain, r, null], returns: {late: [], idle: true}}
+      - {call: [drain, r, null], returns: null}
       - {call: [send, t, e, {time: 5, id: e}], returns: {partition: 0, offset: 4}}
       - {call: [consume, l, t, g, [{ret: throw}], {max_attempts: 1}], returns: "e#1"}
       - call: [log, 5]
@@ -104,5 +104,5 @@ cases:
       - {call: [create, t, 1], returns: true}
       - {call: [send, t, a, {time: 5, id: a}], returns: {partition: 0, offset: 0}}
       - {call: [serve, s, t, g, [{do: [[settle, retry, 1, no stock]]}], {max_attempts: 2}], returns: null}
-      - {call: [drain, s, null], returns: {late: [], idle: true}}
+      - {call: [drain, s, null], returns: null}
       - {call: [log, 2], returns: ["handler failed: retry attempt=1 id=a", new dead letter attempt=2 id=a]}

@@ -128,6 +128,9 @@ func (r *reader) choice(n *yaml.Node, c *surface.Choice) any {
 		if v == surface.ThrowIfCancelled {
 			r.need(surface.Cancellation)
 		}
+		if surface.IsHandlerResult(c, v) {
+			r.need(surface.Results)
+		}
 		return v
 	case c.Open && r.fails:
 		return r.text(n)

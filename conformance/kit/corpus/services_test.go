@@ -14,6 +14,7 @@ func TestReadFile_DerivesTheFeaturesOfServices(t *testing.T) {
 		`{call: [log, 1], returns: [service ended]}`:                           {"services"},
 		`{call: [log, 1], returns: ["records were not handled: 2"]}`:           {"services", "close_warning"},
 		`{call: [start, [topics]], returns: null}`:                             {"describe", "services"},
+		`{call: [serve, s, t, g, [{ret: false}]], returns: null}`:              {"services", "results"},
 		`{call: [serve, s, t, g, [{do: [[cancelled]]}]], returns: null}`:       {"services", "cancellation"},
 		`{call: [serve, s, t, g, [{ret: throw_if_cancelled}]], returns: null}`: {"services", "cancellation"},
 	} {

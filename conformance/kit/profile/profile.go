@@ -58,7 +58,7 @@ var table = [...]struct {
 		surface.SafeStops,
 		surface.Prefetch, surface.At, surface.RetryFor, surface.NoLimit, surface.Run, surface.WorkerLog,
 		surface.RetryLog, surface.ExtraAttempts, surface.GivenUpLog, surface.UnjoinedWarning,
-		surface.ReturnLog, surface.LateAttempts,
+		surface.ReturnLog, surface.LateAttempts, surface.Results,
 	}},
 	Storage: {"storage", "event: files, clusters, backups", []string{surface.File, surface.SyncSends}},
 	Subscriptions: {"subscriptions", "pubsub: dead letters, dispatchers, filters, groups", []string{

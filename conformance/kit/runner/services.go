@@ -1,7 +1,6 @@
 package runner
 
 import (
-	"maps"
 	"regexp"
 	"slices"
 	"strconv"
@@ -16,8 +15,6 @@ import (
 // It keeps a malformed result, which then differs from want.
 func inFormOfCase(system string, op surface.Operation, got, want any, errors map[string]string) any {
 	switch op.Returns {
-	case surface.Drained:
-		return drained(got, want)
 	case surface.List{Of: surface.Entry}:
 		if entries, ok := got.([]any); ok {
 			got = comparedEntries(system, entries, want)
@@ -51,19 +48,6 @@ func item(list any, i int) any {
 		return items[i]
 	}
 	return nil
-}
-
-// drained takes the field that the language does not return from want.
-func drained(got, want any) any {
-	fields := map[string]any{}
-	wanted, _ := want.(map[string]any)
-	maps.Copy(fields, wanted)
-	if _, is := got.(bool); is {
-		fields["idle"] = got
-	} else {
-		fields["late"] = got
-	}
-	return fields
 }
 
 // letterError returns want if got has its topic, and an error that contains its text.

@@ -13,7 +13,6 @@ import (
 
 func TestJudge_ConvertsResultsOfServices(t *testing.T) {
 	const (
-		late    = `{"late": [[0, 1]], "idle": false}`
 		threw   = `[[0, 0, "threw a#1", "m"]]`
 		refused = `[["stop", {"raises": "invalid_argument"}]]`
 	)
@@ -21,11 +20,6 @@ func TestJudge_ConvertsResultsOfServices(t *testing.T) {
 		op, want, got string
 		passes        bool
 	}{
-		{"drain", late, `[[0, 1]]`, true},
-		{"drain", late, `false`, true},
-		{"drain", late, `[]`, false},
-		{"drain", late, `true`, false},
-		{"drain", late, `null`, false},
 		{"log", `["handler failed: dead letter"]`, `["handler failed: topic=t then=\"dead letter\" error=x"]`, true},
 		{"log", `["handler failed: dead letter"]`, `["handler failed: topic=t then=retry error=x"]`, false},
 		{"log", `["service ended"]`, `["service ended: topic=t error=\"a \\\" then=retry\" records=1"]`, true},
@@ -35,7 +29,7 @@ func TestJudge_ConvertsResultsOfServices(t *testing.T) {
 		{"notes", refused, `[["stop", {"error": "KeyError"}]]`, false},
 		{"notes", refused, `[["stop", {"ok": []}]]`, false},
 		{"notes", refused, refused, false},
-		{"notes", `[["drain", ` + late + `]]`, `[["drain", {"ok": false}]]`, true},
+		{"notes", `[["drain", null]]`, `[["drain", {"ok": null}]]`, true},
 		{"notes", `[]`, `[["drain", {"ok": false}], 1]`, false},
 		{"causes", threw, threw, true},
 		{"causes", threw, `[[0, 0, "threw a#1; at rules.py:7 in follow", "m"]]`, true},

@@ -11,7 +11,8 @@ const (
 	Services     = "services"      // services and loops exist, and the adapter has the steps that test them
 	CloseWarning = "close_warning" // closing a broker logs the records that are lost; only in memory
 	Cancellation = "cancellation"  // a service can cancel its handlers
-	Batches      = "batches"       // a loop can take its records in batches
+	Batches      = "batches"       // a service or a loop can take its records in batches
+	Results      = "results"       // a service looks at what its handler returns
 	WholeRecords = "whole_records" // the adapter has the steps that report all that a handler or a filter gets
 	Prefetch     = "prefetch"      // serve has the option prefetch
 	File         = "file"          // the event broker is in a file, and the steps reopen and backup exist
@@ -52,7 +53,7 @@ const FirstFile = "first"
 var UnmodelledFeatures = []string{
 	Services, CloseWarning, Cancellation, Batches, WholeRecords, Prefetch, File, SyncSends, NoLimit, SafeStops,
 	At, CreateWith, RetryFor, Run, Problems, WorkerLog, PubSubLog, GivenUpLog, PubSubThreads, RetryLog,
-	ExtraAttempts, UnjoinedWarning, ReturnLog, LateAttempts,
+	ExtraAttempts, UnjoinedWarning, ReturnLog, LateAttempts, Results,
 }
 
 // unmodelledOptions is [optionFeatures] for the options that the reference model lacks.
@@ -107,19 +108,28 @@ var UnjudgedEntries = []string{
 // ThrowIfCancelled is the result of a rule that needs [Cancellation].
 const ThrowIfCancelled = "throw_if_cancelled"
 
+// handlerResults are the results of a rule that need [Results].
+var handlerResults = []any{
+	false, "full", "error", "other", "future", "failed_future", "false_future", "cancelled_future", "futures", "failed_futures",
+}
+
+var serviceOutcome = &Choice{"service outcome", append([]any{true, "throw", "break", ThrowIfCancelled}, handlerResults...), false}
+
+// IsHandlerResult reports whether this value of the choice needs [Results].
+func IsHandlerResult(c *Choice, value any) bool {
+	return c == serviceOutcome && slices.Contains(handlerResults, value)
+}
+
 var (
 	step = Param{"step", Call{"event"}}
 
 	// ServiceRule is [Rule] for the handler of a service or the body of a loop.
 	ServiceRule = &Options{"service rule", []Param{
 		{"match", Text}, {"times", Count}, {"do", List{step.Type}},
-		{"ret", &Choice{"service outcome", []any{true, "throw", "break", ThrowIfCancelled}, false}},
+		{"ret", serviceOutcome},
 	}}
 	// Callback says what on_assigned, on_revoked or on_error does.
 	Callback = &Options{"callback", []Param{{"do", List{step.Type}}, {"ret", &Choice{"callback outcome", []any{true, "throw"}, false}}}}
-
-	// Drained is the result of drain. An adapter returns only one of its fields, because languages differ.
-	Drained = &Struct{"drained", []Param{{"late", List{Position}}, {"idle", Bool}}}
 
 	// Progress is the part of [GroupDescription] that does not depend on times and random names.
 	Progress = &Struct{"progress", []Param{
@@ -158,11 +168,11 @@ func serviceOperations() []Operation {
 	)
 	operations := withFeature(Services, []Operation{
 		{Name: "serve", Params: begin, Returns: Null, Options: slices.Concat([]Param{{"workers", Int32}}, retries,
-			[]Param{{Prefetch, Int32}, {"on_assigned", Callback}, {"on_revoked", Callback}, {"on_error", Callback}})},
+			[]Param{{Prefetch, Int32}, batches, {"on_assigned", Callback}, {"on_revoked", Callback}, {"on_error", Callback}})},
 		{Name: "consume", Params: begin, Returns: thrown, Options: slices.Concat(retries, []Param{{"timeout", Time}, batches})},
 		{Name: "stop_loop", Params: []Param{label}, Returns: Null},
 		{Name: "stop", Params: []Param{label, limit}, Returns: List{Position}},
-		{Name: "drain", Params: []Param{label, limit}, Returns: Drained},
+		{Name: "drain", Params: []Param{label, limit}, Returns: Null},
 		{Name: "service_idle", Params: []Param{label, limit}, Returns: thrown},
 		{Name: "service_wait", Params: []Param{label, limit}, Returns: Null},
 		{Name: "running", Params: []Param{label}, Returns: Bool},

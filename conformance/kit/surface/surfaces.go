@@ -19,6 +19,7 @@ type Surface struct {
 	Cluster  bool              // its brokers are in a cluster, so it lacks CloseWarning
 	InFile   bool              // its event broker is in a file, so it has File and SyncSends, and lacks CloseWarning
 	Cancels  bool              // it has Cancellation
+	Results  bool              // it has the feature Results
 	Tool     string            // what a machine must have to build the adapter; "" if ci/conform always builds it
 
 	SerialSends bool // sends that need not wait run one after the other, although other calls overlap
@@ -193,6 +194,8 @@ func (s Surface) unmodelledFeatures() []string {
 			return s.Cluster || s.InFile
 		case File, SyncSends:
 			return !s.InFile
+		case Results:
+			return !s.Results
 		}
 		return feature == Cancellation && !s.Cancels
 	})
