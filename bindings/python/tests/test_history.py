@@ -39,7 +39,7 @@ def test_a_duration_is_rounded_up(broker: EventBroker) -> None:
     assert broker.history("t").seconds == 0.001
 
 
-@pytest.mark.parametrize("time", [1.001, 1.0014, 1.0016, 1_800_000_000.0004])
+@pytest.mark.parametrize("time", [1.001, 1.0014, 1.0016, 1_700_000_000.0004])
 def test_a_start_includes_the_record_of_its_time(broker: EventBroker, time: float) -> None:
     for at in (time - 0.002, time):
         broker.send("t", "x", time=at, partition=0)
