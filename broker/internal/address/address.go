@@ -65,8 +65,8 @@ func parseCluster(text, subject string) (Address, error) {
 		return Address{}, errors.New(subject + " has a query after the name of the cluster; put a login first")
 	}
 	if hasUnusedPart(a.Servers) {
-		return Address{}, errors.New(subject + " has a path, query or fragment after a server, which would be ignored; " +
-			"write nats://HOST:PORT/NAME, or nats://HOST1:PORT,HOST2:PORT/NAME")
+		return Address{}, errors.New(subject + " has a path, query or fragment after a server, " +
+			"which would be ignored; write nats://HOST:PORT/NAME, or nats://HOST1:PORT,HOST2:PORT/NAME")
 	}
 	a.Shown = scheme + withoutLogins(a.Servers[len(scheme):]) + "/" + a.Name
 	if a.Servers == scheme {

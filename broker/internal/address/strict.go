@@ -95,7 +95,8 @@ func describeTypo(path string) string {
 	for _, m := range leftovers {
 		// These typos also happen in a path that begins with ./, so that cannot be the way to insist.
 		if m.pattern.MatchString(missing) {
-			return quote(path) + " looks like " + m.meaning + "\nFor a file of that name, first create it as an empty file."
+			return quote(path) + " looks like " + m.meaning +
+				"\nFor a file of that name, first create it as an empty file."
 		}
 	}
 	return ""
