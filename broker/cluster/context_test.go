@@ -48,7 +48,7 @@ func TestContext_EndsCallsInAnOutage(t *testing.T) {
 				"WaitIdle": func(ctx context.Context) error { return b.WaitIdle(ctx, "t", "g") },
 				"Next":     func(ctx context.Context) error { return errorOf(member.Next(ctx, nil, 1)) },
 				"Consume": func(ctx context.Context) error {
-					return b.Consume(ctx, "t", "g", acknowledge, event.ConsumeOptions{})
+					return b.Consume(ctx, "t", "g", succeed, event.ConsumeOptions{})
 				},
 			})
 		})

@@ -156,7 +156,7 @@ func TestLoss_WithRetryForOnlyLossesCountAsLosses(t *testing.T) {
 			must(b.Publish("t", 0, "x"))
 			o := event.ServeOptions{
 				Order: order, RetryFor: 10 * time.Second, Backoff: time.Second, MaxBackoff: time.Second,
-				OnError: func(*event.HeldRecord, error) {},
+				NoJitter: true, OnError: func(*event.HeldRecord, error) {},
 			}
 			for range 3 {
 				process, c := w.connect(Options{})

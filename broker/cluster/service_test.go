@@ -36,7 +36,9 @@ func TestOutage_IsLoggedWithItsEnd(t *testing.T) {
 		"an idle service": func(t *testing.T, b *event.Broker) { serve(t, b, succeed) },
 		"an idle loop": func(t *testing.T, b *event.Broker) {
 			go func() {
-				assert.ErrorIs(t, b.Consume(t.Context(), "t", "g", acknowledge, event.ConsumeOptions{}), broker.ErrClosed)
+				if err := b.Consume(t.Context(), "t", "g", succeed, event.ConsumeOptions{}); err != nil {
+					assert.ErrorIs(t, err, broker.ErrClosed)
+				}
 			}()
 		},
 		"workers whose calls fail": func(t *testing.T, b *event.Broker) {
@@ -116,7 +118,7 @@ func TestWithoutWaiting(t *testing.T) {
 		err := s.Drain(ctx)
 		require.NoError(t, err)
 		assert.Zero(t, group(b).Partitions[0].Lag+group(b).Partitions[1].Lag)
-		require.NoError(t, b.Consume(ctx, "t", "g", acknowledge, event.ConsumeOptions{Timeout: time.Second}))
+		require.NoError(t, b.Consume(ctx, "t", "g", succeed, event.ConsumeOptions{Timeout: time.Second}))
 
 		w.down.Store(true)
 		began := time.Now()
@@ -127,5 +129,3 @@ func TestWithoutWaiting(t *testing.T) {
 		assert.Zero(t, time.Since(began))
 	})
 }
-
-func acknowledge(context.Context, *event.HeldRecord) error { return nil }

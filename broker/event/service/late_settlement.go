@@ -52,13 +52,8 @@ func (s *Service) LateSettlements() *LateSettlements {
 	l.hasWarned.Store(s.lateSettlements.hasWarned.Load())
 	s.state.mu.Lock()
 	defer s.state.mu.Unlock()
-	for _, d := range s.state.holdings.held {
+	for _, d := range slices.Concat(s.state.holdings.held, s.limits.overdue.records()) {
 		l.held = append(l.held, d.Delivery)
-	}
-	for _, head := range s.limits.overdue {
-		for _, d := range head.records() {
-			l.held = append(l.held, d.Delivery)
-		}
 	}
 	l.hadBatches = s.batches.used
 	l.knownBatches = slices.AppendSeq(slices.Collect(maps.Keys(s.batches.held)), maps.Keys(s.batches.finished))
