@@ -63,7 +63,7 @@ func services(t *testing.T, w *world) {
 	service := must(b.Serve("t", "served", handle, event.ServeOptions{
 		Member: "server", Order: event.ByKey, HandlerTimeout: time.Second, OnError: func(*event.HeldRecord, error) {},
 	}))
-	service.Drain(ctx)
+	require.NoError(t, service.Drain(ctx))
 	require.Len(t, must(b.Failures("t", "served")), 2)
 
 	loop := event.ConsumeOptions{Member: "loop", Timeout: time.Second}

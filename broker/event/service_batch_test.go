@@ -78,11 +78,11 @@ func TestServeBatches_RejectsOnlyARecordThatIsAlone(t *testing.T) {
 			}
 			return nil
 		}, ServeOptions{}, BatchOptions{})
-		defer s.Close()
 		require.NoError(t, s.WaitIdle(t.Context()), "a rejection is no failure")
 		letters := failures(t, b)
 		require.Len(t, letters, 1)
 		assert.EqualValues(t, 1, letters[0].Record.Offset)
+		require.NoError(t, s.Close())
 	})
 	assert.Equal(t, 1, strings.Count(text.String(), "handler failed"))
 	assert.Contains(t, text.String(), " batch=3 ")

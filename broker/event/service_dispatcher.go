@@ -10,9 +10,8 @@ import (
 
 // A dispatcher passes the deliveries of a service or a loop to the user's handler.
 type dispatcher struct {
-	rules  *service.Service
-	topic  string
-	isLoop bool
+	rules *service.Service
+	topic string
 
 	handler      Handler
 	batchHandler BatchHandler
@@ -24,22 +23,15 @@ type handling struct {
 	delivery service.Delivery
 	record   HeldRecord
 	ctx      handlerContext
-	isInLoop bool
 }
 
-// Cancel ends the context of a loop's handler only at its time limit, which is the only end with a cause.
-func (h *handling) Cancel(cause error) {
-	if !h.isInLoop || cause != nil {
-		h.ctx.cancel(cause)
-	}
-}
+func (h *handling) Cancel(cause error) { h.ctx.cancel(cause) }
 
 func (h *handling) Prepare() { h.record.read(&h.delivery) }
 
 func (d *dispatcher) newDelivery() *service.Delivery {
 	h := new(handling)
 	h.delivery.Handler = h
-	h.isInLoop = d.isLoop
 	h.record.Topic = d.topic
 	h.record.rules = d.rules
 	return &h.delivery

@@ -44,7 +44,8 @@ func TestLog_HasAStackOnceForARecordAndItsError(t *testing.T) {
 	text := logged(t)
 	bubble.Test(t, func(t *testing.T) {
 		handler := func(_ context.Context, r *HeldRecord) error { panic(fmt.Sprint("error ", r.Attempt%2)) }
-		serve(t, newTopic(t, 2), handler, ServeOptions{MaxAttempts: 6}).Drain(t.Context())
+		s := serve(t, newTopic(t, 2), handler, ServeOptions{MaxAttempts: 6})
+		require.NoError(t, s.Drain(t.Context()))
 	})
 	assert.Equal(t, 12, strings.Count(text.String(), "handler failed"))
 	assert.Equal(t, 4, strings.Count(text.String(), " stack="))
@@ -114,7 +115,8 @@ func TestLog_HasRetriesWithinTheLimits(t *testing.T) {
 			}
 			return nil
 		}
-		serve(t, newKeys(t, 150), handler, ServeOptions{Order: ByKey}).Drain(t.Context())
+		s := serve(t, newKeys(t, 150), handler, ServeOptions{Order: ByKey})
+		require.NoError(t, s.Drain(t.Context()))
 	})
 	assert.Contains(t, text.String(), `offset=0 attempt=1 then=retry backoff=1s key=0 error="no stock"`)
 	assert.Equal(t, 101, strings.Count(text.String(), "handler failed"))
@@ -125,7 +127,7 @@ func TestLog_HasOneLineForTheRetryOfABatch(t *testing.T) {
 	text := logged(t)
 	bubble.Test(t, func(t *testing.T) {
 		o := ConsumeOptions{Order: ByKey}
-		assert.ErrorIs(t, newKeys(t, 3).ConsumeBatches(t.Context(), "t", "g", func(_ context.Context, batch Batch) error {
+		err := newKeys(t, 3).ConsumeBatches(t.Context(), "t", "g", func(_ context.Context, batch Batch) error {
 			if batch[0].Attempt == 2 {
 				return errNo
 			}
@@ -133,7 +135,8 @@ func TestLog_HasOneLineForTheRetryOfABatch(t *testing.T) {
 			batch.RetryBecause("no stock")
 			batch.RetryBecause("repeated")
 			return nil
-		}, o, BatchOptions{}), errNo)
+		}, o, BatchOptions{})
+		assert.ErrorIs(t, err, errNo)
 	})
 	assert.Equal(t, 1, strings.Count(text.String(), "\n"), text.String())
 	assert.Regexp(t, `handler failed.* offset=1 .* error="no stock"`, text.String())
@@ -147,14 +150,15 @@ func TestLog_WarnsOnceOfASettlementAfterTheHandler(t *testing.T) {
 	} {
 		text := logged(t)
 		passedOn := make(chan *HeldRecord, 2)
-		serve(t, newKeys(t, 2), func(_ context.Context, r *HeldRecord) error {
+		s := serve(t, newKeys(t, 2), func(_ context.Context, r *HeldRecord) error {
 			if r.Offset == 1 {
 				r.Reject()
 				settle(r) // nothing is lost
 			}
 			passedOn <- r
 			return nil
-		}, ServeOptions{}).Drain(t.Context())
+		}, ServeOptions{})
+		require.NoError(t, s.Drain(t.Context()))
 		first := <-passedOn
 		first.Ack()
 		first.Revoked()
@@ -167,11 +171,12 @@ func TestLog_WarnsOnceOfASettlementAfterTheHandler(t *testing.T) {
 
 func TestLog_WarnsOfARetryAfterAnAck(t *testing.T) {
 	text := logged(t)
-	serve(t, newKeys(t, 1), func(_ context.Context, r *HeldRecord) error {
+	s := serve(t, newKeys(t, 1), func(_ context.Context, r *HeldRecord) error {
 		r.Ack()
 		r.RetryBecause("no stock")
 		return nil
-	}, ServeOptions{}).Drain(t.Context())
+	}, ServeOptions{})
+	require.NoError(t, s.Drain(t.Context()))
 	assert.Regexp(t, `a record is settled too late.* reason="no stock"`, text.String())
 }
 
@@ -209,7 +214,8 @@ func TestLog_CountsTheRecordsThatAreSentDuringClose(t *testing.T) {
 			for range 100 {
 				text := logged(t)
 				b := newKeys(t, 0)
-				serve(t, b, func(context.Context, *HeldRecord) error { return nil }, ServeOptions{}).Drain(t.Context())
+				s := serve(t, b, func(context.Context, *HeldRecord) error { return nil }, ServeOptions{})
+				require.NoError(t, s.Drain(t.Context()))
 				var sent atomic.Int64
 				var senders sync.WaitGroup
 				for range 4 {

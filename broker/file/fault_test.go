@@ -46,7 +46,8 @@ func TestStoppedHolder_ErrorsMatchTheirContext(t *testing.T) {
 	c.options.Timeout = time.Millisecond
 	ended, cancel := context.WithCancel(t.Context())
 	cancel()
-	last := b.Consume(ended, "t", "g", func(context.Context, *event.HeldRecord) error { return nil }, event.ConsumeOptions{})
+	handler := func(context.Context, *event.HeldRecord) error { return nil }
+	last := b.Consume(ended, "t", "g", handler, event.ConsumeOptions{})
 	assert.ErrorIs(t, last, broker.ErrTimedOut)
 	assert.ErrorIs(t, last, context.Canceled)
 }

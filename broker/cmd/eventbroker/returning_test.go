@@ -24,10 +24,11 @@ func TestStatus_ShowsEachRecordThatKeepsEndingItsWorker(t *testing.T) {
 		require.NoError(t, err)
 		var worker sync.WaitGroup
 		worker.Go(func() {
-			assert.NoError(t, b.ConsumeBatches(t.Context(), "orders", "billing", func(context.Context, event.Batch) error {
+			err := b.ConsumeBatches(t.Context(), "orders", "billing", func(context.Context, event.Batch) error {
 				runtime.Goexit()
 				return nil
-			}, event.ConsumeOptions{}, event.BatchOptions{}))
+			}, event.ConsumeOptions{}, event.BatchOptions{})
+			assert.NoError(t, err)
 		})
 		worker.Wait()
 		require.NoError(t, b.Close())

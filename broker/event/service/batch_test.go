@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 // Only bindings wait in slices, so the cases in Go leave no batch incomplete between two calls.
@@ -159,8 +160,12 @@ func TestBatch_EndsItsWaitForARecordThatCannotJoin(t *testing.T) {
 func TestBatch_TheEarliestDeadlineComesFirst(t *testing.T) {
 	withRig(t, Options{Loop: true}, func(t *testing.T, r rig) {
 		r.state.locked(func() {
-			r.batches.keepPartial(&partialBatch{records: []Record{{Delivery: 3}}, isEnded: true, until: time.Now().Add(time.Hour)})
-			r.batches.keepPartial(&partialBatch{records: []Record{{Delivery: 4}}, isEnded: true, until: time.Now().Add(time.Minute)})
+			r.batches.keepPartial(&partialBatch{
+				records: []Record{{Delivery: 3}}, isEnded: true, until: time.Now().Add(time.Hour),
+			})
+			r.batches.keepPartial(&partialBatch{
+				records: []Record{{Delivery: 4}}, isEnded: true, until: time.Now().Add(time.Minute),
+			})
 		})
 		assert.Equal(t, []int64{4}, deliveriesOf(nextSlice(r.Service, 0, 2)))
 		assert.Equal(t, time.Hour, took(func() { r.Ready(t.Context()) }), "the deadline of a batch that is gone")
@@ -213,8 +218,46 @@ func TestBatch_AsksOnceForABacklog(t *testing.T) {
 func TestBatch_StillWaitsIfARecordHasOnlyJustArrived(t *testing.T) {
 	withRig(t, Options{Loop: true}, func(t *testing.T, r rig) {
 		r.m.set(func() { r.m.backlog.Partitions = []Partition{{Lag: 2, InFlight: 1}} })
-		r.m.add(1)
+		r.m.records <- Record{Delivery: 1, Attempt: 1}
 		r.m.during("backlog", func() { r.m.records <- Record{Delivery: 2, Attempt: 1} })
-		assert.Equal(t, time.Hour, took(func() { assert.Len(t, r.NextBatch(1, 0, 3, time.Hour, Forever, Forever).Batch, 2) }))
+		began := time.Now()
+		assert.Len(t, r.NextBatch(1, 0, 3, time.Hour, Forever, Forever).Batch, 2)
+		assert.Equal(t, time.Hour, time.Since(began))
+	})
+}
+
+// SV-40. A binding calls Finish for the batch's own ack, and its handler runs on.
+func TestBatch_OfAServiceIsHeldUntilItIsReleased(t *testing.T) {
+	withRig(t, Options{}, func(t *testing.T, r rig) {
+		r.m.add(2)
+		require.Len(t, nextSlice(r.Service, 0, 2).Batch, 2)
+		r.Finish(1, Ack, "")
+		assert.Equal(t, []string{"ack 1", "ack 2"}, r.m.takeSettled())
+		r.Stop()
+		assert.Empty(t, r.m.made("leave"))
+		r.Finish(1, Release, "")
+		assert.NotEmpty(t, r.m.made("leave"))
+		assert.Empty(t, r.m.takeSettled())
+	})
+}
+
+// SV-15, SV-40.
+func TestBatch_ThatIsOverdueReplacesOneWorker(t *testing.T) {
+	withRig(t, Options{HandlerTimeout: time.Second, Replaces: true}, func(t *testing.T, r rig) {
+		r.m.add(2)
+		require.Len(t, nextSlice(r.Service, 0, 2).Batch, 2)
+		pass(time.Second)
+		notices := r.notices()
+		require.Len(t, notices, 1)
+		assert.EqualValues(t, 1, notices[0].Overdue)
+		assert.Equal(t, Step{End: true}, nextSlice(r.Service, 1, 2))
+		assert.Equal(t, []string{"fail 1", "fail 2"}, r.m.takeSettled())
+		assert.Empty(t, r.Batch(1))
+	})
+}
+
+func TestCheckBatches_RefusesPrefetchBeforeTheJoin(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		assert.ErrorContains(t, newRig(t, Options{Prefetch: 1}, Group{}).CheckBatches(1, 0), "prefetch")
 	})
 }

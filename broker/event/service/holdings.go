@@ -26,7 +26,7 @@ type holdings struct {
 type deliveries []*Delivery
 
 func (list deliveries) indexOf(number int64) int {
-	for i := 0; i < len(list); i += max(len(list[i].batch), 1) {
+	for i := 0; i < len(list); i += list[i].count() {
 		if list[i].Delivery == number {
 			return i
 		}
@@ -46,7 +46,7 @@ func (list deliveries) find(number int64) *Delivery {
 func (list *deliveries) remove(number int64) (d *Delivery) {
 	if i := list.indexOf(number); i >= 0 {
 		d = (*list)[i]
-		*list = slices.Delete(*list, i, i+max(len(d.batch), 1))
+		*list = slices.Delete(*list, i, i+d.count())
 	}
 	return d
 }
@@ -68,10 +68,12 @@ func (h *holdings) isBusy() bool {
 
 func (h *holdings) isForgotten(d *Delivery) bool { return h.forgetsLate && d.late.Load() }
 
+// isOver reports whether the handler of the delivery no longer counts as running.
+func (h *holdings) isOver(d *Delivery) bool { return d.head().handled || h.isForgotten(d) }
+
 // handling returns the deliveries whose handlers are running, sorted by partition.
 func (h *holdings) handling() []*Delivery {
-	isOver := func(d *Delivery) bool { return d.head().handled || h.isForgotten(d) }
-	handling := slices.DeleteFunc(slices.Clone(h.held), isOver)
+	handling := slices.DeleteFunc(slices.Clone(h.held), h.isOver)
 	slices.SortFunc(handling, func(a, b *Delivery) int {
 		return cmp.Or(cmp.Compare(a.Partition, b.Partition), cmp.Compare(a.Delivery, b.Delivery))
 	})
@@ -87,7 +89,7 @@ func (h *holdings) haveAllStopped() bool {
 // hold yet, so [Service.hold] checks these if scans has risen.
 func (h *holdings) beginScan() []*Delivery {
 	h.scans++
-	return slices.DeleteFunc(heads(slices.Clone(h.held)), func(d *Delivery) bool { return d.handled || h.isForgotten(d) })
+	return slices.DeleteFunc(heads(slices.Clone(h.held)), h.isOver)
 }
 
 // endCall wakes a stop that waits for the call. The caller holds the lock.

@@ -138,13 +138,13 @@ func (s *settler) checkAll(ctx context.Context, head *Delivery) Result {
 	if !head.isShared() {
 		return s.check(ctx, head)
 	}
-	results, err := s.sendAll(ctx, questions(head.batch))
+	results, err := s.sendAll(ctx, questions(head.records()))
 	switch {
 	case remote.IsOutage(err):
 		return unanswered
 	case slices.Contains(results, settled):
 		return settled
-	case slices.ContainsFunc(head.batch, func(d *Delivery) bool { return !d.isSettled() }):
+	case slices.ContainsFunc(head.records(), func(d *Delivery) bool { return !d.isSettled() }):
 		return late
 	}
 	return settledBefore

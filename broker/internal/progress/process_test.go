@@ -189,23 +189,25 @@ func (p *process) serve(stage stage, name string) error {
 
 func (p *process) loop(stage stage, name string) error {
 	o := event.ConsumeOptions{Member: name, HandlerTimeout: p.timeout}
-	return p.broker.Consume(p.serving, stage.topic(), stage.group(), func(_ context.Context, r *event.HeldRecord) error {
+	handler := func(_ context.Context, r *event.HeldRecord) error {
 		if p.failsInLoop(stage, r) {
 			r.Retry()
 		}
 		return nil
-	}, o)
+	}
+	return p.broker.Consume(p.serving, stage.topic(), stage.group(), handler, o)
 }
 
 func (p *process) loopOverBatches(stage stage, name string) error {
 	o := event.ConsumeOptions{Member: name, HandlerTimeout: p.timeout}
 	size := event.BatchOptions{Size: 8, Wait: batchWait}
-	return p.broker.ConsumeBatches(p.serving, stage.topic(), stage.group(), func(_ context.Context, batch event.Batch) error {
+	handler := func(_ context.Context, batch event.Batch) error {
 		if p.failsInLoop(stage, batch...) {
 			batch.Retry()
 		}
 		return nil
-	}, o, size)
+	}
+	return p.broker.ConsumeBatches(p.serving, stage.topic(), stage.group(), handler, o, size)
 }
 
 // failsInLoop handles the records, and reports whether that has failed. It ends the goroutine in place of the break of
