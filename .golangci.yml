@@ -156,6 +156,7 @@ linters:
             - *codec
             - github.com/eventbroker/eventbroker/broker/internal/ctxerr$
             - &handler github.com/eventbroker/eventbroker/broker/internal/handler$
+            - github.com/eventbroker/eventbroker/broker/holder$
             - *membername
             - *namelist
             - github.com/eventbroker/eventbroker/broker/event/problem$

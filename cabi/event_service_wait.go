@@ -12,15 +12,17 @@ import (
 	"unsafe"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/event/service"
 )
 
-// A serviceWait is a call that stops a service or waits for it, or that waits for a run or for the disk.
+// A serviceWait is a call that stops a service or waits for it, or that waits for a run, a closing or the disk.
 type serviceWait struct {
 	service *eventService
 	until   C.int64_t
 	caller  service.Caller
-	limit   time.Time // when the wait ends; zero without a timeout
+	closer  service.Thread // the thread of the system that has made the call
+	limit   time.Time      // when the wait ends; zero without a timeout
 
 	// If one of these is set, the fields above are not.
 	ofRun *service.Run
@@ -43,10 +45,13 @@ func newServiceWait(
 		caller:  readCaller(thread, caller, delivery),
 		done:    make(chan struct{}),
 	}
+	if until == C.EB_EVENT_UNTIL_CLOSED {
+		w.closer = service.Thread(C.shim_thread())
+	}
 	if timeout != -1 {
 		w.limit = time.Now().Add(duration(timeout))
 	}
-	return w, cmp.Or(broker.CheckRange("until", int(until), C.EB_EVENT_UNTIL_STOPPED, C.EB_EVENT_UNTIL_CALLBACK),
+	return w, cmp.Or(broker.CheckRange("until", int(until), C.EB_EVENT_UNTIL_STOPPED, C.EB_EVENT_UNTIL_CLOSED),
 		checkLimit("timeout", timeout), s.CheckWait())
 }
 
@@ -75,6 +80,8 @@ func (w *serviceWait) run(ctx context.Context) {
 		w.stopped = w.service.StopAndWait(ctx, limited, w.caller)
 	case C.EB_EVENT_UNTIL_DRAINED:
 		w.err = w.service.Drain(ctx, limited, w.caller)
+	case C.EB_EVENT_UNTIL_CLOSED:
+		service.NewClosing(w.service.Service, w.caller).Wait(ctx, limited, w.closer)
 	case C.EB_EVENT_UNTIL_IDLE:
 		w.failure, w.err = w.service.WaitIdle(ctx, w.caller)
 	case C.EB_EVENT_UNTIL_ENDED:
@@ -162,30 +169,53 @@ func shim_go_event_service_waiter(
 		if until == C.EB_EVENT_UNTIL_STOPPED { // now, because the caller may close the waiter at once
 			s.StopBy(w.caller, timeout != -1)
 		}
-		ctx, abandon := context.WithCancelCause(context.Background())
-		*out = C.uint64_t(handles.store(&entry{
-			value:  w,
-			broker: e.broker,
-			poison: e.poison,
-			open:   ctx,
-			close:  func() { abandon(service.ErrAbandoned) },
-		}))
-		run := func() {
-			defer close(w.done)
-			var status C.int64_t
-			enterCall()
-			defer e.recover(&status)
-			ctx, cancel := context.WithCancel(ctx)
-			defer cancel()
-			defer context.AfterFunc(e.open, cancel)()
-			w.run(ctx)
-		}
+		run := w.store(e, out, w.run)
 		if until == C.EB_EVENT_UNTIL_STOPPED && s.StopsAtOnce(w.caller) {
 			run() // here, so that an interrupted thread need not wait for the result
 		} else {
 			go run()
 		}
 		return C.EB_OK, nil
+	})
+}
+
+// store writes a new handle for the wait, and returns the function that carries it out. The context of wait ends when
+// the handle of a service is closed, and is abandoned with the new handle.
+func (w *serviceWait) store(owner *entry, out *C.uint64_t, wait func(context.Context)) (run func()) {
+	ctx, abandon := context.WithCancelCause(context.Background())
+	*out = C.uint64_t(handles.store(&entry{
+		value:  w,
+		broker: owner.broker,
+		poison: owner.poison,
+		open:   ctx,
+		close:  func() { abandon(service.ErrAbandoned) },
+	}))
+	return func() {
+		defer close(w.done)
+		var status C.int64_t
+		enterCall()
+		defer owner.recover(&status)
+		ctx, cancel := context.WithCancel(ctx)
+		defer cancel()
+		if owner.open != nil { // a broker has none
+			defer context.AfterFunc(owner.open, cancel)()
+		}
+		wait(ctx)
+	}
+}
+
+//export shim_go_event_close_waiter
+func shim_go_event_close_waiter(handle, thread, caller C.uint64_t, delivery C.int64_t, out *C.uint64_t) C.int64_t {
+	return callEntry(handle, func(e *entry, b *event.Broker) (int64, error) {
+		closing := b.NewClosing(readCaller(thread, caller, delivery))
+		if closing.IsEmpty() {
+			return 0, nil
+		}
+		closer := service.Thread(C.shim_thread())
+		w := &serviceWait{done: make(chan struct{})}
+		run := w.store(e, out, func(ctx context.Context) { closing.Wait(ctx, false, closer) })
+		go run()
+		return 1, nil
 	})
 }
 

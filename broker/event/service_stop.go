@@ -49,10 +49,16 @@ func (s *Service) stopIfInHandler(ctx context.Context) service.Caller {
 	return service.Caller{Service: s.rules}
 }
 
-// Close is [Service.Stop] without a limit of time, so it also waits for the handlers on which an earlier Stop has given
-// up. It always returns nil.
+// Close finishes the service's work, and then is [Service.Stop] without a limit of time. So it also waits for the
+// handlers on which an earlier Stop has given up. It always returns nil.
+//
+// In memory, the service first handles all that can run now: the records that were sent before the call, and what
+// their handlers send. Close does not wait for delays, back-offs or a paused group, or for room that nobody makes. In a
+// file or on a cluster, the records that wait stay in the group.
 func (s *Service) Close() error {
-	s.Stop(context.Background())
+	ctx := context.Background()
+	caller := s.stopIfInHandler(ctx)
+	service.NewClosing(s.rules, caller).Wait(ctx, false, caller.Thread)
 	return nil
 }
 

@@ -1,11 +1,13 @@
 package event
 
+import "context"
+
 // This file has the eight calls of the specification, in its order: New, Create, Join, Leave, Publish, Poll, Ack and
 // Retry. The other files add extensions. Package internal/core has the rules, and its comment says where each one is.
 
 // New is low-level: programs call eventbroker.At, also with "memory:". A broker from New, file.Open or
-// natscluster.Connect has other defaults: it orders a new group [ByPartition], and gives a failing record only three
-// attempts, within 0.3 seconds. For New, a payload has by default at most 1,024 bytes, and a name 64 characters.
+// natscluster.Connect orders a new group [ByPartition]. For New, a payload has by default at most 1,024 bytes, and a
+// name 64 characters.
 //
 // New returns a broker in memory, without topics. Each partition will hold at most capacityPerPartition records, from 1
 // through 1,000, or more with Options.KafkaLimits. It fails with [broker.ErrInvalidArgument] if the capacity or an
@@ -73,6 +75,7 @@ func (b *Broker) Publish(topic string, partition int, payload string) (int64, er
 	if err != nil {
 		return 0, err
 	}
+	b.noteSend(context.Background(), topic)
 	return t.Publish(partition, payload)
 }
 

@@ -1,14 +1,12 @@
 package eventbroker_test
 
 import (
-	"bytes"
 	"context"
-	"log/slog"
 	"os"
 	"path/filepath"
 	"runtime"
 	"strconv"
-	"strings"
+	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -20,224 +18,256 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/eventbroker"
+	"github.com/eventbroker/eventbroker/broker/pubsub"
+	"github.com/eventbroker/eventbroker/broker/pubsub/disk"
 	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
-func TestStop_OfAFullPipeline(t *testing.T) {
-	checkStops(t, "memory:")
-	checkStops(t, filepath.Join(t.TempDir(), "shop.db"))
-}
+// The tests of this file are about SV-35.
 
-func TestCluster_StopOfAFullPipeline(t *testing.T) { checkStops(t, startCluster(t)+"/shop") }
+var untilRoom = event.SendOptions{Timeout: event.Forever}
 
-// checkStops stops billing while all its workers wait for room in a topic that has no workers.
-func checkStops(t *testing.T, address string) {
-	b := open(t, address, pipelineOptions)
-	sender := b
-	if b.Home() != "memory" {
-		sender = open(t, address, eventbroker.Options{})
-	}
-	p := newPipeline(t, b, b)
-	for stop := range countStops(3) {
-		p.start(t, func(ctx context.Context, r *event.HeldRecord) error {
-			through := []*event.Broker{b, sender}[r.Offset%2]
-			id := strconv.FormatInt(r.Offset, 10)
-			_, err := through.Send(ctx, "mails", "", event.SendOptions{ID: id, Timeout: event.Forever})
-			return err
-		})
-		require.Empty(t, p.billing.Stop(t.Context()))
-		p.checkBilled(t, stop+1)
-	}
-}
+const pipelineWorkers = 4
 
-// countStops returns 100 for each of the EVENTBROKER_ROUNDS, and at least the given number.
-func countStops(least int) int {
-	rounds, _ := strconv.Atoi(os.Getenv("EVENTBROKER_ROUNDS"))
-	return max(100*rounds, least)
-}
-
-// A pipeline has a service whose workers all wait for room in the topic mails.
+// A pipeline has a service whose workers all wait for room in the topic mails of another broker.
 type pipeline struct {
 	orders, mails *event.Broker
 	billing       *event.Service
 }
 
-const pipelineWorkers = 4
-
-var pipelineOptions = eventbroker.Options{Capacity: pipelineWorkers}
-
 func openPipeline(t *testing.T, orders, mails string) *pipeline {
-	return newPipeline(t, open(t, orders, pipelineOptions), open(t, mails, pipelineOptions))
+	o := eventbroker.Options{Capacity: pipelineWorkers}
+	p := &pipeline{orders: open(t, orders, o), mails: open(t, mails, o)}
+	must(p.orders.CreateWith("orders", event.CreateOptions{Groups: []string{"billing"}}))
+	must(p.mails.CreateWith("mails", event.CreateOptions{Groups: []string{"mail"}}))
+	must(p.orders.SendMany(t.Context(), "orders", make([]event.ProducerRecord, pipelineWorkers), event.SendManyOptions{}))
+	must(p.mails.SendMany(t.Context(), "mails", make([]event.ProducerRecord, pipelineWorkers), event.SendManyOptions{}))
+	return p
 }
 
-func newPipeline(t *testing.T, orders, mails *event.Broker) *pipeline {
-	must(orders.CreateWith("orders", event.CreateOptions{Groups: []string{"billing"}}))
-	must(mails.CreateWith("mails", event.CreateOptions{Groups: []string{"mail"}}))
-	must(mails.SendMany(t.Context(), "mails", make([]event.ProducerRecord, pipelineWorkers), event.SendManyOptions{}))
-	return &pipeline{orders: orders, mails: mails}
-}
-
-// start starts billing, and returns when each worker has begun the handler.
-func (p *pipeline) start(t *testing.T, handler func(context.Context, *event.HeldRecord) error) {
-	orders := make([]event.ProducerRecord, pipelineWorkers)
-	must(p.orders.SendMany(t.Context(), "orders", orders, event.SendManyOptions{}))
+// start starts billing, and returns when each worker has begun its handler. These send a record or a batch, and only
+// their goroutine says that they are handlers.
+func (p *pipeline) start() {
 	began := make(chan struct{}, pipelineWorkers)
-	p.billing = must(p.orders.Serve("orders", "billing", func(ctx context.Context, r *event.HeldRecord) error {
+	p.billing = must(p.orders.Serve("orders", "billing", func(_ context.Context, r *event.HeldRecord) (err error) {
 		began <- struct{}{}
-		return handler(ctx, r)
+		if ctx := context.Background(); r.Offset%2 == 0 {
+			_, err = p.mails.SendMany(ctx, "mails", make([]event.ProducerRecord, 1), event.SendManyOptions{Timeout: time.Hour})
+		} else {
+			_, err = p.mails.Send(ctx, "mails", "", untilRoom)
+		}
+		return err
 	}, event.ServeOptions{Workers: pipelineWorkers, MaxAttempts: 1}))
 	for range pipelineWorkers {
 		<-began
 	}
 }
 
-// startSending starts billing with handlers that send a record or a batch. Cancelling a handler does not end its send.
-func (p *pipeline) startSending(t *testing.T, isBatch bool) {
-	p.start(t, func(context.Context, *event.HeldRecord) (err error) {
-		if isBatch {
-			o := event.SendManyOptions{Timeout: event.Forever}
-			_, err = p.mails.SendMany(t.Context(), "mails", make([]event.ProducerRecord, 1), o)
-		} else {
-			_, err = p.mails.Send(t.Context(), "mails", "", event.SendOptions{Timeout: event.Forever})
-		}
-		return err
-	})
-}
-
-// checkBilled checks that all records of these starts have reached mails, and that no attempt has failed.
-func (p *pipeline) checkBilled(t *testing.T, starts int) {
+// checkUnchanged checks that the orders still wait without a failed attempt, and that mails has kept its limit.
+func (p *pipeline) checkUnchanged(t *testing.T) {
 	group := must(p.orders.Inspect("orders")).Groups[0]
-	require.Zero(t, group.Lag)
-	require.Zero(t, group.Failed)
-	require.Equal(t, (starts+1)*pipelineWorkers, must(p.mails.Inspect("mails")).Groups[0].Lag)
+	assert.Equal(t, pipelineWorkers, group.Lag)
+	assert.Zero(t, group.InFlight)
+	assert.Zero(t, group.Failed)
+	assert.Equal(t, pipelineWorkers, must(p.mails.Inspect("mails")).Retained)
 }
 
-func TestRun_OverTwoBrokersOfAFullPipeline(t *testing.T) {
-	file := func() string { return filepath.Join(t.TempDir(), "shop.db") }
-	checkRuns(t, openPipeline(t, file(), file()))
-	checkRuns(t, openPipeline(t, "memory:", file()))
-	bubble.Test(t, func(t *testing.T) { // where a stop knows only the brokers of its run
-		checkRuns(t, openPipeline(t, "memory:", "memory:"))
-	})
-}
-
-func TestCluster_RunOverTwoBrokersOfAFullPipeline(t *testing.T) {
-	checkRuns(t, openPipeline(t, filepath.Join(t.TempDir(), "shop.db"), startCluster(t)+"/shop"))
-}
-
-// checkRuns ends runs that have a service of each broker.
-func checkRuns(t *testing.T, p *pipeline) {
-	must(p.mails.Create("others", 1))
+// checkStops stops a full pipeline several times, and then lets it deliver all records.
+func checkStops(t *testing.T, p *pipeline, stops int) {
 	ended, cancel := context.WithCancel(t.Context())
 	cancel()
-	for i := range countStops(2) {
-		p.startSending(t, i%2 == 0)
-		idle := must(p.mails.Serve("others", "g", func(context.Context, *event.HeldRecord) error { return nil },
-			event.ServeOptions{}))
-		require.NoError(t, event.Run(ended, p.billing, idle))
-		p.checkBilled(t, i+1)
+	for i := range stops {
+		p.start()
+		if i%2 == 0 {
+			require.NoError(t, event.Run(ended, p.billing))
+		} else {
+			require.Empty(t, p.billing.Stop(t.Context()))
+		}
+		p.checkUnchanged(t)
+	}
+	p.start()
+	mail := must(p.mails.Serve("mails", "mail", func(context.Context, *event.HeldRecord) error { return nil },
+		event.ServeOptions{}))
+	require.NoError(t, p.billing.Drain(t.Context()))
+	require.NoError(t, mail.Drain(t.Context()))
+	assert.EqualValues(t, 2*pipelineWorkers, must(p.mails.Inspect("mails")).Groups[0].Acknowledged)
+}
+
+// countStops returns 100 for each of the EVENTBROKER_ROUNDS, or otherwise 1. Each stop takes a second.
+func countStops() int {
+	rounds, _ := strconv.Atoi(os.Getenv("EVENTBROKER_ROUNDS"))
+	return max(100*rounds, 1)
+}
+
+func TestStop_OfAFullPipelineInMemory(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) { checkStops(t, openPipeline(t, "memory:", "memory:"), 100) })
+}
+
+func TestStop_OfAFullPipelineInFiles(t *testing.T) {
+	t.Parallel()
+	checkStops(t, openPipeline(t, filepath.Join(t.TempDir(), "a.db"), filepath.Join(t.TempDir(), "b.db")), countStops())
+}
+
+func TestCluster_StopOfAFullPipeline(t *testing.T) {
+	url := startCluster(t)
+	checkStops(t, openPipeline(t, url+"/orders", url+"/mails"), countStops())
+}
+
+func TestStop_LeavesOtherSendsWaiting(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		p := openPipeline(t, "memory:", "memory:")
+		p.start()
+		var sender sync.WaitGroup
+		sender.Go(func() {
+			_, err := p.mails.Send(t.Context(), "mails", "", event.SendOptions{Timeout: time.Hour})
+			assert.ErrorIs(t, err, broker.ErrFull)
+		})
+		began := time.Now()
+		p.billing.Stop(t.Context())
+		assert.Equal(t, time.Second, time.Since(began))
+		sender.Wait()
+		assert.Equal(t, time.Hour, time.Since(began))
+		p.checkUnchanged(t)
+	})
+}
+
+func TestStop_LetsASendHaveTheRoomOfItsFirstSecond(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		p := openPipeline(t, "memory:", "memory:")
+		p.start()
+		time.AfterFunc(999*time.Millisecond, func() { must(p.mails.Seek("mails", "mail", 0, pipelineWorkers)) })
+		p.billing.Stop(t.Context())
+		assert.Zero(t, must(p.orders.Inspect("orders")).Groups[0].Lag)
+	})
+}
+
+// The service has left its group before the handler begins to wait.
+func TestStop_EndsTheWaitOfALateHandler(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		p := openPipeline(t, "memory:", "memory:")
+		s := must(p.orders.Serve("orders", "billing", func(context.Context, *event.HeldRecord) error {
+			time.Sleep(time.Minute)
+			_, err := p.mails.Send(context.Background(), "mails", "", untilRoom)
+			return err
+		}, event.ServeOptions{}))
+		limited, cancel := context.WithTimeout(t.Context(), time.Second)
+		defer cancel()
+		synctest.Wait()
+		require.Len(t, s.Stop(limited), 1)
+		require.NoError(t, s.Close())
+		p.checkUnchanged(t)
+	})
+}
+
+func TestDrainAndClose_GiveUpIfNobodyMakesRoom(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		p := openPipeline(t, "memory:", "memory:")
+		p.start()
+		began := time.Now()
+		err := p.billing.Drain(context.Background())
+		require.ErrorIs(t, err, broker.ErrTimedOut)
+		require.ErrorContains(t, err, "left 4 records")
+		require.ErrorContains(t, err, "room that nobody makes")
+		assert.Equal(t, 6*time.Second, time.Since(began))
+		p.checkUnchanged(t)
+
+		p.start()
+		require.NoError(t, p.billing.Close())
+		p.checkUnchanged(t)
+
+		p.start()
+		limited, cancel := context.WithTimeout(t.Context(), time.Minute)
+		defer cancel()
+		require.ErrorIs(t, p.billing.Drain(limited), context.DeadlineExceeded, "the limit replaces the five seconds")
+	})
+}
+
+func TestDrain_WaitsForRoomThatWillCome(t *testing.T) {
+	for name, handler := range map[string]event.Handler{
+		"a slow handler": func(context.Context, *event.HeldRecord) error {
+			time.Sleep(time.Minute)
+			return nil
+		},
+		"a back-off": func(_ context.Context, r *event.HeldRecord) error {
+			if r.Attempt == 1 {
+				r.RetryAfter(time.Minute)
+			}
+			return nil
+		},
+	} {
+		bubble.Test(t, func(t *testing.T) {
+			p := openPipeline(t, "memory:", "memory:")
+			must(p.mails.DeleteGroup("mails", "mail"))
+			mail := must(p.mails.Serve("mails", "mail", handler, event.ServeOptions{Order: event.ByPartition}))
+			p.start()
+			assert.NoError(t, p.billing.Drain(context.Background()), name)
+			mail.Stop(t.Context())
+		})
 	}
 }
 
-// The test is not parallel, because its stops may overfill any broker of the process. Each takes five seconds.
-func TestStop_EndsIfAHandlerWaitsInAnotherBroker(t *testing.T) {
-	if testing.Short() {
-		t.Skip("takes ten seconds")
-	}
-	p := openPipeline(t, "memory:", filepath.Join(t.TempDir(), "mails.db"))
-	p.startSending(t, false)
-	require.NoError(t, p.billing.Drain(t.Context()))
-	p.checkBilled(t, 1)
+// Each handler holds a record of the topic in which the other waits.
+func TestDrain_GivesUpInACycle(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		b := open(t, "memory:", eventbroker.Options{Capacity: 1})
+		for _, topic := range []string{"a", "b"} {
+			must(b.Create(topic, 1))
+			must(b.Publish(topic, 0, ""))
+		}
+		forward := func(from, to string) *event.Service {
+			return must(b.Serve(from, "g", func(ctx context.Context, _ *event.HeldRecord) error {
+				_, err := b.Send(ctx, to, "", untilRoom)
+				return err
+			}, event.ServeOptions{Order: event.ByPartition}))
+		}
+		forward("a", "b")
+		assert.ErrorContains(t, forward("b", "a").Drain(context.Background()), "room that nobody makes")
+	})
+}
 
-	p = openPipeline(t, "memory:", "memory:")
-	p.startSending(t, true)
-	require.NoError(t, p.orders.Close())
-	require.NoError(t, p.billing.Close())
-	assert.Equal(t, 2*pipelineWorkers, must(p.mails.Inspect("mails")).Groups[0].Lag)
+func TestPubSubClose_EndsAWaitForRoom(t *testing.T) {
+	for _, passesContext := range []bool{false, true} {
+		path := filepath.Join(t.TempDir(), "events.db")
+		bubble.Test(t, func(t *testing.T) {
+			p := openPipeline(t, "memory:", "memory:")
+			attempts := make(chan int, 1)
+			for i := range 2 {
+				o := pubsub.Options{Dispatcher: pubsub.Lanes, MaxAttempts: 1, Journal: must(disk.Open(path, disk.Options{}))}
+				events := must(pubsub.New(o))
+				must(events.CreateTopic("t"))
+				require.NoError(t, events.Subscribe("t", "s", func(ctx context.Context, m pubsub.Message) error {
+					attempts <- m.Attempt
+					if !passesContext {
+						ctx = context.Background()
+					}
+					_, err := p.mails.Send(ctx, "mails", "", untilRoom)
+					return err
+				}))
+				if i == 0 {
+					must(events.Publish("t", ""))
+				}
+				assert.Equal(t, 1, <-attempts)
+				synctest.Wait()
+				require.NoError(t, events.Close())
+			}
+			p.checkUnchanged(t)
+		})
+	}
 }
 
 func TestSend_ThatHasWaitedKeepsNoBrokerInMemory(t *testing.T) {
 	b := must(event.New(1, event.Options{}))
 	must(b.Create("t", 1))
 	must(b.Publish("t", 0, ""))
-	_, err := b.Send(t.Context(), "t", "", event.SendOptions{Timeout: time.Millisecond})
-	require.ErrorIs(t, err, broker.ErrFull)
+	s := must(b.Serve("t", "g", func(ctx context.Context, _ *event.HeldRecord) error {
+		_, err := b.Send(ctx, "t", "", event.SendOptions{Timeout: time.Millisecond})
+		assert.ErrorIs(t, err, broker.ErrFull)
+		return nil
+	}, event.ServeOptions{}))
+	require.NoError(t, s.Drain(t.Context()))
 	unused := weak.Make(b)
 	assert.Eventually(t, func() bool {
 		runtime.GC()
 		return unused.Value() == nil
 	}, time.Minute, time.Millisecond)
-}
-
-func TestStop_LeavesTheSendsToOtherFilesWaiting(t *testing.T) {
-	b := open(t, filepath.Join(t.TempDir(), "shop.db"), eventbroker.Options{Capacity: 1})
-	other := open(t, filepath.Join(t.TempDir(), "other.db"), eventbroker.Options{Capacity: 1})
-	for _, full := range []*event.Broker{b, other} {
-		must(full.Create("t", 1))
-		must(full.Publish("t", 0, ""))
-	}
-	waiting := must(must(other.Topic("t")).StartSend("", event.SendOptions{}))
-	began := make(chan struct{}, 1)
-	s := must(b.Serve("t", "g", func(ctx context.Context, _ *event.HeldRecord) error {
-		began <- struct{}{}
-		for range 2 { // the second send needs another round, so the first round is complete
-			must(b.Send(ctx, "t", "", event.SendOptions{Timeout: event.Forever}))
-		}
-		return nil
-	}, event.ServeOptions{Workers: 1, Order: event.ByPartition}))
-	<-began
-	require.Empty(t, s.Stop(t.Context()))
-	_, err := waiting.Stop()
-	assert.ErrorIs(t, err, broker.ErrFull)
-}
-
-func TestStop_LetsAnEndlessSenderAddLittle(t *testing.T) {
-	for _, test := range []struct {
-		handler time.Duration
-		added   int
-	}{{99 * time.Millisecond, 0}, {199500 * time.Microsecond, 100}} {
-		bubble.Test(t, func(t *testing.T) {
-			b := open(t, "memory:", eventbroker.Options{Capacity: 1})
-			must(b.Create("t", 1))
-			must(b.Create("u", 1))
-			must(b.Publish("t", 0, ""))
-			go func() {
-				for t.Context().Err() == nil {
-					_, _ = b.Send(t.Context(), "u", "", event.SendOptions{Timeout: event.Forever})
-				}
-			}()
-			s := must(b.Serve("t", "g", func(context.Context, *event.HeldRecord) error {
-				time.Sleep(test.handler)
-				return nil
-			}, event.ServeOptions{}))
-			synctest.Wait()
-			require.Empty(t, s.Stop(t.Context()))
-			time.Sleep(time.Minute)
-			assert.Equal(t, 1+test.added, must(b.Inspect("u")).Retained)
-		})
-	}
-}
-
-func TestStop_SaysOnceThatASendStillWaits(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
-		var text bytes.Buffer
-		defer slog.SetDefault(slog.Default())
-		slog.SetDefault(slog.New(slog.NewTextHandler(&text, nil)))
-		b := open(t, "memory:", eventbroker.Options{MaxBytes: 1000})
-		must(b.Create("t", 1))
-		must(b.Create("u", 1))
-		must(b.Publish("t", 0, ""))
-		s := must(b.Serve("t", "g", func(ctx context.Context, _ *event.HeldRecord) error {
-			for {
-				if _, err := b.Send(ctx, "u", "", event.SendOptions{Timeout: time.Minute}); err != nil {
-					return err
-				}
-			}
-		}, event.ServeOptions{}))
-		synctest.Wait()
-		require.Empty(t, s.Stop(t.Context()))
-		synctest.Wait()
-		assert.Equal(t, 1, strings.Count(text.String(), "a send still waits for room during a stop"))
-		assert.InDelta(t, 1500, must(b.Inspect("u")).UsedBytes, 112, "two records")
-	})
 }

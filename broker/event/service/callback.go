@@ -14,6 +14,7 @@ type callbacks struct {
 	due     []Callback
 	owned   []int    // the member's partitions after all callbacks that are due
 	running string   // name of the callback that the thread is calling, or ""
+	thread  Thread   // the thread that is calling it
 	failure *Failure // the failure of the running callback, or nil
 	gone    bool     // the member has left
 	done    bool     // the thread has got the end, or there is no thread

@@ -38,7 +38,6 @@ type scriptMember struct {
 	overdue  []int64 // the deliveries in the last call of SetOverdue
 	rejected []int64
 	sends    int
-	overfill [2]bool // the results of Overfill
 	unlogged []Unlogged
 	answered time.Time
 	warning  *notice.Entry
@@ -216,14 +215,6 @@ func (m *scriptMember) SetOverdue(_ context.Context, records []Record) error {
 	})
 	return nil
 }
-
-func (m *scriptMember) Overfill(context.Context) (hadSends, someWait bool) {
-	_ = m.call("overfill")
-	results := read(m, &m.overfill)
-	return results[0], results[1]
-}
-
-func (m *scriptMember) IsStalled(string) bool { return false }
 
 // TakeUnlogged removes the first part if it is confirmed, even in a call that then fails.
 func (m *scriptMember) TakeUnlogged(_ context.Context, logged int) (list Unlogged, err error) {

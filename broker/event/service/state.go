@@ -102,6 +102,9 @@ func (st *state) update() {
 	if st.life.phase == stopping && st.holdings.calls == 0 && !st.holdings.isBusy() {
 		st.step(workEnds)
 	}
+	if st.hasEnded() || (st.life.phase == left && st.life.closed) {
+		live.remove(st)
+	}
 	if st.changed != nil {
 		close(st.changed)
 		st.changed = nil

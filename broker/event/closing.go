@@ -1,0 +1,61 @@
+package event
+
+import (
+	"context"
+
+	"github.com/eventbroker/eventbroker/broker/event/service"
+	"github.com/eventbroker/eventbroker/broker/notice"
+)
+
+// Close finishes the work of the broker's services like [Service.Close], but stops them together. It does not wait for
+// the bodies of loops, or for handlers on which a Stop has given up. To leave the records that wait, call Stop first.
+//
+// Then Close releases all topics. Calls in progress finish; later calls fail with [broker.ErrClosed]. Closing twice is
+// allowed, and returns nil. A [Topic] or [Consumer] keeps its topic in memory as long as your program refers to it.
+//
+// In memory, Close logs the number of the records that are left, because they are lost. It counts the groups that have
+// had a service or loop, or never a member. In a file or a cluster, Close ends only this connection: its members leave,
+// and the topics stay.
+//
+// In a file, Close waits until the disk has all calls of this connection. If the connection has made a change, Close
+// fails with [broker.ErrStorage] if the file is gone or a write or sync has failed, and with [broker.ErrDamaged] if
+// damage has ended the connection. The broker is closed nevertheless.
+func (b *Broker) Close() error {
+	caller := currentCaller()
+	b.NewClosing(caller).Wait(context.Background(), false, caller.Thread)
+	warning, err := b.CloseWithWarning()
+	warning.Log()
+	return err
+}
+
+// NewClosing is for the bindings of other languages. It returns the first step of [Broker.Close].
+func (b *Broker) NewClosing(caller service.Caller) service.Closing {
+	return service.NewBrokerClosing(serviceBroker{b}, caller)
+}
+
+// CloseWithWarning is for the bindings of other languages. It is the second step of [Broker.Close], which waits for no
+// handler. It returns the warning about unhandled records, or nil, instead of logging it.
+func (b *Broker) CloseWithWarning() (*notice.Entry, error) {
+	if b.remote != nil {
+		return nil, b.remote.Close()
+	}
+	return notice.Unhandled(b.local.Close()).Entry(), nil
+}
+
+var _ service.FinishingMember = (*serviceMember)(nil)
+
+func (m *serviceMember) Runnable() (records []service.Record, ends []int64) {
+	found, ends := m.consumer.local.Runnable()
+	records = make([]service.Record, len(found))
+	for i := range found {
+		copyRecord(&records[i], &found[i])
+	}
+	return records, ends
+}
+
+// noteSend precedes each send in memory, so that a closing can tell the records of its handlers from others.
+func (b *Broker) noteSend(ctx context.Context, topic string) {
+	if service.HasClosings() {
+		service.NoteSend(ctx, serviceBroker{b}, topic)
+	}
+}

@@ -1,0 +1,78 @@
+package core
+
+import (
+	"math"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+)
+
+// Runnable returns the member's records in flight and, for each partition, those that it could take next, which have no
+// delivery (SV-40). It also returns the next offset of each partition. The broker must be in memory.
+func (c *Consumer) Runnable() (records []base.ConsumerRecord, ends []int64) {
+	t, m, err := c.lockMember(nil)
+	if err != nil {
+		return nil, nil
+	}
+	defer t.mu.Unlock()
+	for i := range t.partitions {
+		ends = append(ends, t.partitions[i].end())
+	}
+	m.group.ensureDeliveries()
+	now := t.broker.now()
+	if m.group.keys != nil {
+		records = m.group.keys.runnable(m)
+	} else {
+		records = t.runnableByPartition(m, now)
+	}
+	if len(records) == 0 && t.readyAt(m, now) <= now { // a retry or a delayed record is due
+		records = append(records, base.ConsumerRecord{Offset: math.MaxInt64})
+	}
+	return records, ends
+}
+
+func (k *keyState) runnable(m *member) (records []base.ConsumerRecord) {
+	add := func(partition int, offset int64, failures int, delivery int64) {
+		r := base.ConsumerRecord{Partition: partition, Offset: offset, Attempt: failures + 1, Delivery: delivery}
+		records = append(records, r)
+	}
+	for _, e := range k.inFlight {
+		if e.holder == m {
+			add(e.partition, e.Offset, e.Failures, e.Delivery)
+		}
+	}
+	if k.group.isPaused() {
+		return records
+	}
+	for _, i := range base.Partitions(k.busyWindows()) {
+		if ready := k.windows[i].ready; len(ready) > 0 {
+			add(i, ready[0].Offset, ready[0].Failures, 0)
+		}
+		if k.opensAt(i) == 0 {
+			add(i, k.nextEntry(i).Offset, 0, 0)
+		}
+	}
+	return records
+}
+
+func (t *topicState) runnableByPartition(m *member, now int64) (records []base.ConsumerRecord) {
+	g := m.group
+	d := g.deliveries
+	var available uint64
+	if !g.isPaused() {
+		available, _ = t.available(m, now)
+	}
+	for _, i := range base.Partitions(available | g.inFlight) {
+		var r base.ConsumerRecord
+		switch mask := base.Bit(i); {
+		case g.inFlight&mask == 0:
+			t.partitions[i].readNext(&r, g, d.toRedeliver&mask != 0)
+		case g.holder(i) == m:
+			t.partitions[i].readNext(&r, g, d.redelivering&mask != 0)
+			r.Delivery = d.progress[i].delivery
+		default:
+			continue
+		}
+		records = append(records, r)
+	}
+	return records
+}

@@ -1,0 +1,116 @@
+package event
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event/service"
+	"github.com/eventbroker/eventbroker/broker/holder"
+)
+
+// roomGrace is how long a handler's send waits for room during a stop. The next stage of its pipeline may still finish
+// its running handlers, which makes room.
+const roomGrace = time.Second
+
+// A roomWait is a sender that waits for room. If a handler has made the send, a stop of that handler ends the wait
+// (SV-35). Otherwise the stop could wait for ever, because the workers that would make room have stopped, too.
+type roomWait struct {
+	queuedSender
+	broker *Broker
+	topic  string
+
+	mu       sync.Mutex // guards the rest; held while the sender stops
+	holds    []holder.Hold
+	cleanUps []func()
+	isOver   bool
+	receipts []Receipt
+	err      error
+}
+
+// watchWait returns the sender. If that waits for room, the result follows the calling thread.
+func (t *Topic) watchWait(ctx context.Context, s queuedSender) queuedSender {
+	if s.Done() == nil {
+		return s
+	}
+	// The C interface reuses the memory of the name.
+	w := &roomWait{queuedSender: s, broker: t.broker, topic: strings.Clone(t.name)}
+	w.follow(holder.Of(ctx))
+	return w
+}
+
+// follow makes a stop end the wait if the thread runs a handler.
+func (w *roomWait) follow(thread holder.Thread) {
+	holds := holder.Find(thread)
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if len(holds) == 0 || w.isOver {
+		return
+	}
+	w.holds = append(w.holds, holds...)
+	wait := &service.RoomWait{Thread: service.Thread(thread), Topic: w.topic, Broker: serviceBroker{w.broker}}
+	if w.broker.remote != nil {
+		wait.HomeID = w.broker.remote.HomeID()
+	}
+	w.cleanUps = append(w.cleanUps, wait.Begin())
+	for _, h := range holds {
+		forget := context.AfterFunc(h.Stopping, w.cutShort)
+		w.cleanUps = append(w.cleanUps, func() { forget() })
+	}
+}
+
+func (w *roomWait) cutShort() {
+	select {
+	case <-w.Done():
+	case <-time.After(roomGrace):
+		w.stop(true)
+	}
+}
+
+func (w *roomWait) Stop() ([]Receipt, error) {
+	w.stop(false)
+	return w.receipts, w.err
+}
+
+// stop ends the wait once. The waiting thread gets the result only after the give-back, because its handler would
+// otherwise fail first.
+func (w *roomWait) stop(isCutShort bool) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if w.isOver {
+		return
+	}
+	w.isOver = true
+	for _, cleanUp := range w.cleanUps {
+		cleanUp()
+	}
+	w.receipts, w.err = w.queuedSender.Stop()
+	if isCutShort && w.err != nil {
+		for _, h := range w.holds {
+			h.GiveBack()
+		}
+		if errors.Is(w.err, broker.ErrFull) {
+			w.err = fmt.Errorf("%w; a stop has ended the wait, and has given back the handler's record", w.err)
+		}
+	}
+}
+
+// A serviceBroker is a Broker as a [service.Broker].
+type serviceBroker struct{ *Broker }
+
+func (b serviceBroker) Slowest(topic string) (slowest service.Slowest, answers bool) {
+	status, err := b.Inspect(topic)
+	lag := 0
+	for _, g := range status.Groups {
+		if g.Lag > lag {
+			lag = g.Lag
+			isWorking := len(g.Members) > 0 && g.PausedSince.IsZero()
+			slowest = service.Slowest{Name: g.Name, InFlight: g.InFlight, Retries: isWorking && g.Retrying > 0}
+		}
+	}
+	return slowest, err == nil
+}

@@ -1,0 +1,227 @@
+package eventbroker_test
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"path/filepath"
+	"strconv"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/eventbroker"
+	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
+)
+
+// The tests of this file are about SV-40, and need a clock.
+
+// A closingRig is a broker in memory with the topics a and b, whose handlers take a minute.
+type closingRig struct {
+	*event.Broker
+	order   event.Order
+	handled atomic.Int64
+}
+
+// withEachOrder runs the test with a fake clock.
+func withEachOrder(t *testing.T, test func(*testing.T, *closingRig)) {
+	defer slog.SetDefault(slog.Default())
+	slog.SetDefault(slog.New(slog.DiscardHandler))
+	for _, order := range []event.Order{event.ByKey, event.ByPartition} {
+		bubble.Test(t, func(t *testing.T) {
+			r := &closingRig{Broker: open(t, "memory:", eventbroker.Options{}), order: order}
+			must(r.Create("a", 1))
+			must(r.Create("b", 1))
+			test(t, r)
+		})
+	}
+}
+
+func (r *closingRig) serve(topic string, then func(*event.HeldRecord) error) *event.Service {
+	return must(r.Serve(topic, "g", func(_ context.Context, record *event.HeldRecord) error {
+		time.Sleep(time.Minute)
+		r.handled.Add(1)
+		return then(record)
+	}, event.ServeOptions{Order: r.order}))
+}
+
+func (r *closingRig) send(topic string, count int) error {
+	for range count {
+		if _, err := r.Send(context.Background(), topic, "", event.SendOptions{Key: "k"}); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// close returns how long Close has taken.
+func (r *closingRig) close(t *testing.T) time.Duration {
+	began := time.Now()
+	require.NoError(t, r.Close())
+	return time.Since(began)
+}
+
+func succeed(*event.HeldRecord) error { return nil }
+
+func TestClose_HandlesWhatHandlersSend(t *testing.T) {
+	ways := []func(b *event.Broker, topic string) (any, error){
+		func(b *event.Broker, topic string) (any, error) { return b.Publish(topic, 0, "") },
+		func(b *event.Broker, topic string) (any, error) { return must(b.Topic(topic)).Publish(0, "") },
+		func(b *event.Broker, topic string) (any, error) {
+			return b.PublishMany(topic, make([]event.Message, 1))
+		},
+		func(b *event.Broker, topic string) (any, error) { return b.Send(t.Context(), topic, "", untilRoom) },
+		func(b *event.Broker, topic string) (any, error) {
+			return b.SendMany(t.Context(), topic, make([]event.ProducerRecord, 1), event.SendManyOptions{})
+		},
+	}
+	for i, send := range ways {
+		t.Run(strconv.Itoa(i), func(t *testing.T) {
+			withEachOrder(t, func(t *testing.T, r *closingRig) {
+				r.serve("a", func(record *event.HeldRecord) (err error) {
+					if record.Offset < 9 {
+						_, err = send(r.Broker, "a")
+					}
+					return errors.Join(err, r.send("b", 3))
+				})
+				r.serve("b", succeed)
+				require.NoError(t, r.send("a", 1))
+				r.close(t)
+				assert.EqualValues(t, 10+30, r.handled.Load())
+			})
+		})
+		t.Run("but not all that others send "+strconv.Itoa(i), func(t *testing.T) {
+			withEachOrder(t, func(t *testing.T, r *closingRig) {
+				var forwarded atomic.Int64
+				r.serve("a", func(*event.HeldRecord) error { return r.send("b", 1) })
+				r.serve("b", func(*event.HeldRecord) error {
+					forwarded.Add(1)
+					return nil
+				})
+				require.NoError(t, r.send("a", 5))
+				var sender sync.WaitGroup
+				sender.Go(func() {
+					for end := time.Now().Add(15 * time.Minute); time.Now().Before(end); time.Sleep(time.Second) {
+						if _, err := r.Topics(); err == nil {
+							_, _ = send(r.Broker, "a")
+						}
+					}
+				})
+				synctest.Wait()
+				assert.Less(t, r.close(t), 16*time.Minute, "twice the seven minutes of the owed work, and a handler")
+				assert.GreaterOrEqual(t, forwarded.Load(), int64(6))
+				sender.Wait()
+			})
+		})
+	}
+}
+
+func TestClose_WaitsForAHandlerThatHasSettled(t *testing.T) {
+	withEachOrder(t, func(t *testing.T, r *closingRig) {
+		r.serve("a", func(record *event.HeldRecord) error {
+			record.Ack()
+			time.Sleep(time.Minute)
+			return r.send("b", 5)
+		})
+		r.serve("b", succeed)
+		require.NoError(t, r.send("a", 1))
+		r.close(t)
+		assert.EqualValues(t, 6, r.handled.Load())
+	})
+}
+
+func TestClose_WaitsForNoDelayBackoffOrPause(t *testing.T) {
+	withEachOrder(t, func(t *testing.T, r *closingRig) {
+		r.serve("a", func(record *event.HeldRecord) error {
+			record.RetryAfter(time.Hour)
+			return nil
+		})
+		r.serve("b", succeed)
+		must(r.Pause("b", "g"))
+		require.NoError(t, errors.Join(r.send("a", 2), r.send("b", 1)))
+		must(r.Send(t.Context(), "a", "", event.SendOptions{Delay: time.Hour}))
+		assert.InDelta(t, time.Minute, r.close(t), float64(time.Second))
+		assert.EqualValues(t, 1, r.handled.Load())
+	})
+}
+
+func TestClose_IsNotHeldByRecordsThatComeBackAtOnce(t *testing.T) {
+	for _, again := range []func(*event.HeldRecord) bool{
+		func(record *event.HeldRecord) bool { return record.Release(0) },
+		func(record *event.HeldRecord) bool { return record.RetryAfter(0) },
+	} {
+		withEachOrder(t, func(t *testing.T, r *closingRig) {
+			r.serve("a", func(record *event.HeldRecord) error {
+				if r.handled.Load() < 10 {
+					again(record)
+				}
+				return nil
+			})
+			require.NoError(t, r.send("a", 1))
+			assert.LessOrEqual(t, r.close(t), 3*time.Minute)
+		})
+	}
+}
+
+func TestClose_OfAServiceLeavesTheOthersRunning(t *testing.T) {
+	withEachOrder(t, func(t *testing.T, r *closingRig) {
+		a, b := r.serve("a", succeed), r.serve("b", succeed)
+		require.NoError(t, r.send("a", 3))
+		require.NoError(t, a.Close())
+		assert.EqualValues(t, 3, r.handled.Load())
+		assert.True(t, b.Running())
+	})
+}
+
+func TestClose_DoesNotWaitAfterAStopHasGivenUp(t *testing.T) {
+	withEachOrder(t, func(t *testing.T, r *closingRig) {
+		s := r.serve("a", succeed)
+		require.NoError(t, r.send("a", 3))
+		synctest.Wait()
+		ended, cancel := context.WithCancel(t.Context())
+		cancel()
+		require.Len(t, s.Stop(ended), 1)
+		assert.Zero(t, r.close(t))
+		require.NoError(t, s.Close())
+	})
+}
+
+func TestClose_InAHandlerDoesNotWaitForItself(t *testing.T) {
+	withEachOrder(t, func(t *testing.T, r *closingRig) {
+		s := r.serve("a", func(*event.HeldRecord) error { return r.Close() })
+		require.NoError(t, r.send("a", 3))
+		require.NoError(t, s.Wait(t.Context()))
+		assert.EqualValues(t, 1, r.handled.Load())
+	})
+}
+
+func TestClose_OfAFileWaitsOnlyForTheRunningHandler(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "shop.db")
+	b := open(t, path, eventbroker.Options{})
+	must(b.Create("a", 1))
+	must(b.Create("b", 1))
+	must(b.SendMany(t.Context(), "a", make([]event.ProducerRecord, 3), event.SendManyOptions{}))
+	began, goOn := make(chan struct{}), make(chan struct{})
+	s := must(b.Serve("a", "g", func(ctx context.Context, _ *event.HeldRecord) error {
+		close(began)
+		<-goOn
+		_, err := b.Send(ctx, "b", "", event.SendOptions{})
+		return err
+	}, event.ServeOptions{}))
+	<-began
+	closed := make(chan error)
+	go func() { closed <- b.Close() }()
+	require.Eventually(t, func() bool { return !s.Running() }, time.Minute, time.Millisecond)
+	close(goOn)
+	require.NoError(t, <-closed)
+
+	b = open(t, path, eventbroker.Options{})
+	assert.Equal(t, 2, must(b.Inspect("a")).Groups[0].Lag)
+	assert.Equal(t, 1, must(b.Inspect("b")).Retained)
+}

@@ -1,0 +1,48 @@
+// Package holder is for the bindings of other languages. It finds the handlers that a thread runs, in all brokers of
+// the process. A send that waits for room asks for them, because a stop must be able to end their waits (SV-35).
+package holder
+
+import (
+	"context"
+
+	"github.com/eventbroker/eventbroker/broker/internal/handler"
+)
+
+// A Thread identifies a thread, coroutine or task of this process.
+type Thread uint64
+
+// Current returns the calling thread, which in Go is a goroutine. The C interface replaces it when it is loaded.
+var Current = func() Thread { return Thread(handler.GoroutineID()) }
+
+// Key is the key under which a handler's context has its Thread.
+type Key struct{}
+
+// Of returns the thread for which the caller works. A goroutine that has the context of a handler counts as that
+// handler.
+func Of(ctx context.Context) Thread {
+	if thread, ok := ctx.Value(Key{}).(Thread); ok {
+		return thread
+	}
+	return Current()
+}
+
+// A Hold is a running handler.
+type Hold struct {
+	// Stopping ends when a stop begins to wait for the handler.
+	Stopping context.Context
+	// GiveBack makes the handler's records come again. What the handler does afterwards costs no attempt.
+	GiveBack func()
+}
+
+var finders []func(Thread) []Hold
+
+// Register adds a kind of handlers. Call it only in a function init.
+func Register(find func(Thread) []Hold) { finders = append(finders, find) }
+
+// Find returns the handlers that the thread runs.
+func Find(thread Thread) (holds []Hold) {
+	for _, find := range finders {
+		holds = append(holds, find(thread)...)
+	}
+	return holds
+}
