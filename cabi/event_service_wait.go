@@ -79,7 +79,7 @@ func (w *serviceWait) run(ctx context.Context) {
 	case C.EB_EVENT_UNTIL_STOPPED:
 		w.stopped = w.service.StopAndWait(ctx, limited, w.caller)
 	case C.EB_EVENT_UNTIL_DRAINED:
-		w.err = w.service.Drain(ctx, limited, w.caller)
+		w.stopped, w.err = w.service.Drain(ctx, limited, w.caller)
 	case C.EB_EVENT_UNTIL_CLOSED:
 		service.NewClosing(w.service.Service, w.caller).Wait(ctx, limited, w.closer)
 	case C.EB_EVENT_UNTIL_IDLE:

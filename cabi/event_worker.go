@@ -222,7 +222,7 @@ func shim_go_event_join_with(
 			MaxAttempts: int(rules.max_attempts),
 			Backoff:     duration(rules.backoff_ms),
 			MaxBackoff:  duration(rules.max_backoff_ms),
-			Jitter:      rules.jitter != 0,
+			Jitter:      rules.jitter > 0,
 			HandOver:    duration(rules.hand_over_ms),
 			Order:       readOrder(rules.order),
 		})

@@ -5,6 +5,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event/service"
+	"github.com/eventbroker/eventbroker/broker/holder"
 	"github.com/eventbroker/eventbroker/broker/internal/handler"
 )
 
@@ -22,10 +23,18 @@ type dispatcher struct {
 type handling struct {
 	delivery service.Delivery
 	record   HeldRecord
-	ctx      handlerContext
+	handlerContext
 }
 
-func (h *handling) Cancel(cause error) { h.ctx.cancel(cause) }
+// Value lets the goroutines that have the context count as the handler, as long as that runs.
+func (h *handling) Value(key any) any {
+	if key == (holder.Key{}) && h.Err() == nil {
+		return holder.Thread(h.delivery.Thread())
+	}
+	return h.handlerContext.Value(key)
+}
+
+func (h *handling) Cancel(cause error) { h.cancel(cause) }
 
 func (h *handling) Prepare() { h.record.read(&h.delivery) }
 

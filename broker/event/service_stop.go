@@ -33,7 +33,8 @@ func (s *Service) Stop(ctx context.Context) (late []*HeldRecord) {
 // the error is that of [Service.Wait], or [broker.ErrDamaged] if damage holds up all records. A topic or group that was
 // deleted before the call is no failure.
 func (s *Service) Drain(ctx context.Context) error {
-	return s.rules.Drain(ctx, ctx.Done() != nil, s.stopIfInHandler(ctx))
+	_, err := s.rules.Drain(ctx, ctx.Done() != nil, s.stopIfInHandler(ctx))
+	return err
 }
 
 // stopIfInHandler returns the caller of Stop or Drain. The code of another service counts as code of s, because these

@@ -20,7 +20,7 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
-// The tests of this file are about SV-40, and need a clock.
+// The tests of this file are about SV-41, and need a clock.
 
 // A closingRig is a broker in memory with the topics a and b, whose handlers take a minute.
 type closingRig struct {
@@ -224,4 +224,17 @@ func TestClose_OfAFileWaitsOnlyForTheRunningHandler(t *testing.T) {
 	b = open(t, path, eventbroker.Options{})
 	assert.Equal(t, 2, must(b.Inspect("a")).Groups[0].Lag)
 	assert.Equal(t, 1, must(b.Inspect("b")).Retained)
+}
+
+func TestClose_EndsTheWaitOfABatch(t *testing.T) {
+	withEachOrder(t, func(t *testing.T, r *closingRig) {
+		must(r.ServeBatches("a", "g", func(_ context.Context, batch event.Batch) error {
+			r.handled.Add(int64(len(batch)))
+			return nil
+		}, event.ServeOptions{Order: r.order}, event.BatchOptions{Wait: time.Hour}))
+		require.NoError(t, r.send("a", 1))
+		synctest.Wait()
+		assert.Less(t, r.close(t), time.Second)
+		assert.EqualValues(t, 1, r.handled.Load())
+	})
 }

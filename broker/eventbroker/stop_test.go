@@ -86,8 +86,7 @@ func checkStops(t *testing.T, p *pipeline, stops int) {
 		p.checkUnchanged(t)
 	}
 	p.start()
-	mail := must(p.mails.Serve("mails", "mail", func(context.Context, *event.HeldRecord) error { return nil },
-		event.ServeOptions{}))
+	mail := must(p.mails.Serve("mails", "mail", succeeds, event.ServeOptions{}))
 	require.NoError(t, p.billing.Drain(t.Context()))
 	require.NoError(t, mail.Drain(t.Context()))
 	assert.EqualValues(t, 2*pipelineWorkers, must(p.mails.Inspect("mails")).Groups[0].Acknowledged)
@@ -158,6 +157,57 @@ func TestStop_EndsTheWaitOfALateHandler(t *testing.T) {
 		p.checkUnchanged(t)
 	})
 }
+
+func TestStop_EndsTheWaitsOfOtherCodeOfTheService(t *testing.T) {
+	for name, start := range map[string]func(p *pipeline, send func(context.Context) error) (stop func()){
+		"a goroutine with the handler's context": func(p *pipeline, send func(context.Context) error) func() {
+			s := must(p.orders.Serve("orders", "billing", func(ctx context.Context, _ *event.HeldRecord) error {
+				result := make(chan error)
+				go func() { result <- send(ctx) }()
+				return <-result
+			}, event.ServeOptions{}))
+			return func() { s.Stop(context.Background()) }
+		},
+		"a batch": func(p *pipeline, send func(context.Context) error) func() {
+			handler := func(ctx context.Context, _ event.Batch) error { return send(ctx) }
+			s := must(p.orders.ServeBatches("orders", "billing", handler, event.ServeOptions{}, event.BatchOptions{}))
+			return func() { s.Stop(context.Background()) }
+		},
+		"a callback": func(p *pipeline, send func(context.Context) error) func() {
+			must(p.orders.Create("others", 1))
+			o := event.ServeOptions{OnRevoked: func([]int) { _ = send(context.Background()) }}
+			s := must(p.orders.Serve("others", "g", succeeds, o))
+			return func() { s.Stop(context.Background()) }
+		},
+		"a loop": func(p *pipeline, send func(context.Context) error) func() {
+			ctx, cancel := context.WithCancel(context.Background())
+			ended := make(chan error)
+			handler := func(ctx context.Context, _ *event.HeldRecord) error { return send(ctx) }
+			go func() { ended <- p.orders.Consume(ctx, "orders", "billing", handler, event.ConsumeOptions{}) }()
+			return func() {
+				cancel()
+				<-ended
+			}
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			bubble.Test(t, func(t *testing.T) {
+				p := openPipeline(t, "memory:", "memory:")
+				var sent error
+				stop := start(p, func(ctx context.Context) error {
+					_, sent = p.mails.Send(ctx, "mails", "", untilRoom)
+					return sent
+				})
+				synctest.Wait()
+				stop()
+				require.ErrorIs(t, sent, broker.ErrFull)
+				p.checkUnchanged(t)
+			})
+		})
+	}
+}
+
+func succeeds(context.Context, *event.HeldRecord) error { return nil }
 
 func TestDrainAndClose_GiveUpIfNobodyMakesRoom(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {

@@ -85,15 +85,14 @@ static void test_wrong_calls_change_nothing(void) {
     const eb_event_service_options options = {.size = sizeof options, .flags = 256};
     uint64_t out = 0;
     CHECK_REFUSES(eb_event_service(broker, S("t"), S("g"), &options, &out), "flags");
-    CHECK_REFUSES(eb_event_create_group(broker, S("t"), S("h"), 2), "order");
-    CHECK_REFUSES(eb_event_service_next_batch(service, 0, 1, 1, 0, -1, 0, &record.header.delivery, NULL), "service");
+    CHECK_REFUSES(eb_event_create_group(broker, S("t"), S("h"), 3), "order");
     CHECK_REFUSES(next(service, 1, -2), "slice");
     CHECK_EQ(eb_event_service_next(service, 0, 1, -1, 0, &record, sizeof record - 1, NULL), EB_BUFFER_TOO_SMALL);
     CHECK_REFUSES(eb_event_service_settle(service, 1, 6, 0, NULL, 0, NULL), "outcome");
     CHECK_REFUSES(eb_event_service_settle(service, 1, EB_EVENT_FAIL, 1, NULL, 0, NULL), "rest");
     CHECK_REFUSES(eb_event_service_finish(service, 1, EB_EVENT_KEEP, NULL, 0, NULL), "outcome");
     CHECK_REFUSES(eb_event_service_fail(service, 4, 1, S(""), NULL), "source");
-    CHECK_REFUSES(eb_event_service_next_callback(service, 0, &out), "service");
+    CHECK_REFUSES(eb_event_service_next_callback(service, 0, 0, &out), "service");
     CHECK_REFUSES(eb_event_service_supervise(service, 0, &record.header.delivery, NULL), "service");
     CHECK_REFUSES(eb_event_service_wait(service, 0, 6, 0, 0, 0, NULL), "until");
     CHECK_REFUSES(eb_event_service_waiter(service, 0, EB_EVENT_UNTIL_STOPPED, -2, 0, 0, &out), "timeout");

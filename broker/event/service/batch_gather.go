@@ -115,14 +115,30 @@ func (b *batches) isKnownBacklog(records []Record) bool {
 func (b *batches) keepPartial(p *partialBatch) {
 	b.partial = append(b.partial, p)
 	slices.SortFunc(b.partial, func(x, y *partialBatch) int { return x.until.Compare(y.until) })
-	p.timer = time.AfterFunc(time.Until(p.until), func() {
-		b.state.mu.Lock()
-		defer b.state.mu.Unlock()
-		if b.complete != nil {
-			b.signalComplete()
-			b.complete = nil
-		}
-	})
+	p.timer = time.AfterFunc(b.timeLeft(p), b.announceComplete)
+}
+
+func (b *batches) timeLeft(p *partialBatch) time.Duration {
+	if b.gathering.Err() != nil {
+		return 0
+	}
+	return time.Until(p.until)
+}
+
+// announceComplete takes the lock, and ends the context of whenComplete.
+func (b *batches) announceComplete() {
+	b.state.mu.Lock()
+	defer b.state.mu.Unlock()
+	if b.complete != nil {
+		b.signalComplete()
+		b.complete = nil
+	}
+}
+
+// hurry makes all batches go to their handlers without waiting for more records.
+func (b *batches) hurry() {
+	b.stopGathering()
+	b.announceComplete()
 }
 
 // takePartial returns the incomplete batch with the earliest deadline, or nil. The caller holds the lock.
@@ -139,7 +155,7 @@ func (b *batches) takePartial() (p *partialBatch) {
 func (b *batches) whenComplete() context.Context {
 	b.state.mu.Lock()
 	defer b.state.mu.Unlock()
-	if len(b.partial) > 0 && time.Until(b.partial[0].until) <= 0 {
+	if len(b.partial) > 0 && b.timeLeft(b.partial[0]) <= 0 {
 		return expired()
 	}
 	if b.complete == nil {

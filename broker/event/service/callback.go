@@ -41,18 +41,19 @@ func (c *callbacks) add(revoked, assigned []int) {
 
 // NextCallback records that the last callback has finished, and waits at most for the slice until the
 // service gets or loses partitions.
-func (s *Service) NextCallback(slice time.Duration) (Callback, error) {
+func (s *Service) NextCallback(thread Thread, slice time.Duration) (Callback, error) {
 	if !s.options.Callbacks {
 		return Callback{}, &broker.ArgumentError{Argument: "service", Reason: "was created without callbacks"}
 	}
-	next, err := s.state.takeCallback()
+	s.threads.Or(thread.bit())
+	next, err := s.state.takeCallback(thread)
 	if err != nil || next.End || next.Partitions != nil {
 		return next, err
 	}
 	ctx, cancel := within(s.state.membership, slice)
 	defer cancel()
 	s.awaitRebalance(ctx)
-	return s.state.takeCallback()
+	return s.state.takeCallback(thread)
 }
 
 // CallbackReady returns when [Service.NextCallback] need not wait, or ctx has ended. The two must not
@@ -87,7 +88,7 @@ func (s *Service) awaitRebalance(ctx context.Context) {
 }
 
 // takeCallback takes the lock, ends the running callback, and begins the next one if it is due.
-func (st *state) takeCallback() (next Callback, err error) {
+func (st *state) takeCallback(thread Thread) (next Callback, err error) {
 	st.locked(func() {
 		st.endCallback()
 		switch c := &st.callbacks; {
@@ -96,6 +97,7 @@ func (st *state) takeCallback() (next Callback, err error) {
 		case len(c.due) > 0 && !c.done:
 			next = c.due[0]
 			c.due = c.due[1:]
+			c.thread = thread
 			c.running = "on_assigned"
 			if next.Revoked {
 				c.running = "on_revoked"

@@ -9,7 +9,7 @@ import (
 )
 
 func (r rig) nextCallback() Callback {
-	next, err := r.NextCallback(time.Minute)
+	next, err := r.NextCallback(1, time.Minute)
 	require.NoError(r.t, err)
 	return next
 }

@@ -10,7 +10,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// A Closing ends services without dropping their work (SV-40). In memory, their records would be lost, so it first lets
+// A Closing ends services without dropping their work (SV-41). In memory, their records would be lost, so it first lets
 // them handle what can run now. Then it stops them together, and waits for their handlers.
 type Closing struct {
 	services []*Service
@@ -58,6 +58,9 @@ func (c Closing) finishWork(ctx context.Context, closer Thread) {
 			return
 		}
 		defer waits.end(w)
+	}
+	for _, s := range c.services {
+		s.batches.hurry()
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()

@@ -31,7 +31,7 @@ func TestDrain_FailsTheServiceOnlyIfItsGroupIsGoneOrDamaged(t *testing.T) {
 	} {
 		withRig(t, Options{}, func(t *testing.T, r rig) {
 			r.m.fails(test.kind, test.err)
-			err := r.Drain(t.Context(), false, Caller{})
+			err := r.drain(t.Context(), false, Caller{})
 			assert.Equal(t, test.fails, r.WaitEnd(t.Context(), Caller{}) != nil, name)
 			assert.Equal(t, test.wants, err != nil, name)
 			assert.Empty(t, waits.all)
@@ -46,7 +46,7 @@ func TestDrain_StopsAtItsLimitAlthoughAClusterAnswersLater(t *testing.T) {
 		r.m.delays("idle", time.Minute)
 		ctx, cancel := within(t.Context(), time.Second)
 		defer cancel()
-		result := start(func() error { return r.Drain(ctx, true, Caller{}) })
+		result := start(func() error { return r.drain(ctx, true, Caller{}) })
 		pass(time.Second)
 		assert.False(t, r.Running())
 		err := <-result
@@ -61,7 +61,7 @@ func TestDrain_EndsWhenFullDeadLettersBlockEveryPartition(t *testing.T) {
 		partitions := []Partition{{Lag: 1, Committed: 5}, {Lag: 1}, {}}
 		r.m.set(func() { r.m.backlog = Backlog{Members: 2, Partitions: partitions} })
 		waiter := r.startWaitIdle(t.Context(), Caller{})
-		result := start(func() error { return r.Drain(t.Context(), false, Caller{}) })
+		result := start(func() error { return r.drain(t.Context(), false, Caller{}) })
 		waits.reportNoRoom(r.group, 0, 5)
 		assert.True(t, waitsStill(result), "partition 1 goes on")
 		waits.reportNoRoom(Group{Name: "another"}, 1, 0)
@@ -137,7 +137,7 @@ func TestWaits_IgnoreAContextWithoutWaiting(t *testing.T) {
 	withRig(t, Options{}, func(t *testing.T, r rig) {
 		ctx := remote.WithoutWaiting(t.Context())
 		assert.Zero(t, <-r.startWaitIdle(ctx, Caller{}))
-		assert.NoError(t, r.Drain(ctx, false, Caller{}))
+		assert.NoError(t, r.drain(ctx, false, Caller{}))
 		assert.NoError(t, r.WaitEnd(ctx, Caller{}))
 	})
 }
@@ -149,7 +149,7 @@ func TestDrain_LogsDelayedRecordsThatComeDuringItsWait(t *testing.T) {
 			r.m.set(func() { r.m.backlog.Delayed = 1 })
 			return errFirst
 		})
-		r.Drain(t.Context(), false, Caller{})
+		_ = r.drain(t.Context(), false, Caller{})
 		assert.Equal(t, []string{"drain waits for delayed records"}, r.logged())
 	})
 }
@@ -176,7 +176,13 @@ func TestDrain_ByACallbackAnnouncesNoStopAtItsLimit(t *testing.T) {
 		r.m.delays("idle", time.Minute)
 		ctx, cancel := within(t.Context(), time.Second)
 		defer cancel()
-		r.Drain(ctx, true, Caller{Service: r.Service, Delivery: CallbackThread})
+		_ = r.drain(ctx, true, Caller{Service: r.Service, Delivery: CallbackThread})
 		assert.Empty(t, r.m.made("stopping"))
 	})
+}
+
+// drain returns only the error of Drain.
+func (s *Service) drain(ctx context.Context, limited bool, caller Caller) error {
+	_, err := s.Drain(ctx, limited, caller)
+	return err
 }

@@ -32,11 +32,11 @@ func TestService_RefusesCallsBeforeItsJoinAndOfAnotherKind(t *testing.T) {
 		assert.Equal(t, Step{End: true}, loop.NextBatch(1, 0, 1, 0, Forever, 0))
 		assert.True(t, loop.TryNext(1, 0, Forever).WouldWait)
 		require.ErrorContains(t, loop.join().CheckWait(), "is a loop")
-		_, err := loop.NextCallback(0)
+		_, err := loop.NextCallback(1, 0)
 		require.ErrorContains(t, err, "without callbacks")
 
 		r := newRig(t, Options{Callbacks: true}, Group{})
-		_, err = r.NextCallback(Forever)
+		_, err = r.NextCallback(1, Forever)
 		assert.Equal(t, errNotJoined, err)
 		_, err = NewRun([]*Service{r.Service}, Caller{})
 		assert.Equal(t, errNotJoined, err)

@@ -126,7 +126,7 @@ func TestStop_InAHandlerWaitsOnlyForTheOtherHandlers(t *testing.T) {
 func TestDrain_FailsTheServiceIfItsWaitFindsDamage(t *testing.T) {
 	withList(t, Options{}, func(t *testing.T, s *Service, m *listMember) {
 		m.fail = broker.ErrDamaged
-		s.Drain(t.Context(), false, Caller{})
+		_ = s.drain(t.Context(), false, Caller{})
 		assert.ErrorIs(t, s.WaitEnd(t.Context(), Caller{}), broker.ErrDamaged)
 	})
 }
@@ -138,7 +138,7 @@ func TestWaitEnd_ReturnsWhenAStopHasGivenUp(t *testing.T) {
 		"stop": func(ctx context.Context, s *Service) { s.StopAndWait(ctx, true, Caller{}) },
 		"drain": func(ctx context.Context, s *Service) {
 			<-ctx.Done() // the group of this member is always idle
-			s.Drain(ctx, true, Caller{})
+			_ = s.drain(ctx, true, Caller{})
 		},
 		"a handler's stop": func(ctx context.Context, s *Service) {
 			s.StopAndWait(ctx, true, Caller{Service: s, Delivery: 2})
@@ -241,7 +241,7 @@ func TestStop_AnAbandonedWaitLeavesTheRecordsWithTheirHandlers(t *testing.T) {
 		r.begin()
 		other := r.begin()
 		r.m.set(func() { r.m.backlog.Partitions = []Partition{{Lag: 2}} })
-		assert.NoError(t, r.Drain(abandoned(), true, Caller{}))
+		assert.NoError(t, r.drain(abandoned(), true, Caller{}))
 		synctest.Wait()
 		assert.True(t, r.Running(), "an abandoned drain does not even stop")
 		assert.Zero(t, r.StopAndWait(abandoned(), true, Caller{}))

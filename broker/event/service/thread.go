@@ -9,6 +9,9 @@ type Thread uint64
 // bit hashes the thread to a single bit. If Service.threads lacks this bit, the thread has held no record there.
 func (t Thread) bit() uint64 { return 1 << (uint64(t) * 0x9e3779b97f4a7c15 >> 58) }
 
+// Thread returns the thread that holds the record.
+func (d *Delivery) Thread() Thread { return d.thread }
+
 // A holding is a record that a thread holds for another service.
 type holding struct {
 	service  *Service

@@ -58,14 +58,14 @@ struct Member : Owned<eb_event_service_close> {
         eb_event_service_options options{};
         options.size = sizeof options;
         options.flags = flags | EB_EVENT_SUPERVISED; // cases read the log, and let handlers hang
-        options.flags |= given.value("jitter", true) ? 0 : EB_EVENT_NO_JITTER;
+        
         options.workers = given.value("workers", options.workers);
         options.max_attempts = max_attempts(given, EB_EVENT_NO_LIMIT);
         options.backoff_ms = given.value("backoff", options.backoff_ms);
         options.member = member.data();
         options.member_len = member.size();
         options.max_backoff_ms = given.value("max_backoff", options.max_backoff_ms);
-        options.jitter = given.value("jitter", false);
+        options.jitter = !given.contains("jitter") ? 0 : given["jitter"] == true ? EB_ON : EB_OFF;
         options.handler_timeout_ms = given.value("handler_timeout", options.handler_timeout_ms);
         options.order = given.contains("order") ? order(given["order"]) : 0;
         options.prefetch = given.value("prefetch", options.prefetch);
@@ -239,7 +239,7 @@ class CService : public Started {
     void handle_rebalances() {
         caller = member_.handle;
         std::uint64_t set = 0;
-        while (const std::int64_t step = check(eb_event_service_next_callback(member_.handle, -1, &set))) {
+        while (const std::int64_t step = check(eb_event_service_next_callback(member_.handle, 0, -1, &set))) {
             if (const auto &callback = step == EB_EVENT_ASSIGNED ? job_.on_assigned : job_.on_revoked) {
                 attempt(EB_EVENT_IN_CALLBACK, [&] { callback(partitions_of(set)); });
             }

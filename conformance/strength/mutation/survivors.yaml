@@ -30,6 +30,7 @@ broker/event:
     service.go: {why: its survivors depend on the timing of threads, tests: [broker/event]}
     service_batch.go: {why: its survivors depend on the timing of threads, tests: [broker/event]}
     service_context.go: {why: its survivors depend on the timing of threads, tests: [broker/event]}
+    service_dispatcher.go: {why: its survivors depend on the timing of threads, tests: [broker/event]}
     service_loop.go: {why: its survivors depend on the timing of threads, tests: [broker/event]}
     service_member.go: {why: its survivors depend on the timing of threads, tests: [broker/event]}
     service_record.go: {why: its survivors depend on the timing of threads, tests: [broker/event]}

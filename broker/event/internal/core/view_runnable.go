@@ -7,7 +7,7 @@ import (
 )
 
 // Runnable returns the member's records in flight and, for each partition, those that it could take next, which have no
-// delivery (SV-40). It also returns the next offset of each partition. The broker must be in memory.
+// delivery (SV-41). It also returns the next offset of each partition. The broker must be in memory.
 func (c *Consumer) Runnable() (records []base.ConsumerRecord, ends []int64) {
 	t, m, err := c.lockMember(nil)
 	if err != nil {
