@@ -111,15 +111,14 @@ cases:
 
   - id: service-stop-waits-for-a-handler-after-the-broker-is-closed
     spec: [SV-03, SV-10]
-    why: closing takes the record away, but does not end the handler
+    why: the handler's own close takes the record away, but does not end the handler
     new: [4]
     steps:
       - {call: [create, t, 1], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [publish, t, 0, b], returns: 1}
-      - {call: [serve, s, t, g, [{do: [[gate, x], [note, order, [revoked]]]}]], returns: null}
+      - {call: [serve, s, t, g, [{do: [[close], [gate, x], [note, order, [revoked]]]}]], returns: null}
       - {call: [reached, x, 1], returns: null}
-      - {call: [close], returns: null}
       - {call: [start, [note, order, [stop, s, null]]], returns: null}
       - {call: [service_wait, s, 0], raises: timed_out}
       - {call: [open, x], returns: null}
@@ -128,12 +127,12 @@ cases:
 
   - id: service-drain-ends-when-the-broker-is-closed
     spec: [SV-06, SV-10]
-    why: the record would back off for an hour
+    why: the record would back off for an hour; the callback completes the close before the drain can count that record
     new: [4]
     steps:
       - {call: [create, t, 1], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
-      - {call: [serve, s, t, g, [{ret: throw}], {backoff: 3600000}], returns: null}
+      - {call: [serve, s, t, g, [{ret: throw}], {backoff: 3600000, on_revoked: {do: [[close]]}}], returns: null}
       - {call: [service_idle, s, null], returns: "a#1"}
       - {call: [start, [note, other, [drain, s, null]]], returns: null}
       - {call: [progress, t, g], returns: {members: 1, partitions: [[0, 1, 0]]}}
@@ -142,8 +141,8 @@ cases:
       - {call: [service_wait, s, null], returns: null}
 
   - id: service-records-are-counted-when-the-broker-is-closed
-    spec: [SV-13]
-    why: the record of a running handler is lost, too, and a broker warns once
+    spec: [SV-13, SV-41]
+    why: close does not wait for a handler on which a stop has given up; its record is lost, too, and a broker warns once
     new: [4]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -151,6 +150,7 @@ cases:
       - {call: [publish, t, 0, b], returns: 1}
       - {call: [serve, s, t, g, [{do: [[gate, x]]}]], returns: null}
       - {call: [reached, x, 1], returns: null}
+      - {call: [stop, s, 0], returns: [[0, 0]]}
       - {call: [close], returns: null}
       - {call: [log, 0], returns: ["records were not handled: 2"]}
       - {call: [close], returns: null}

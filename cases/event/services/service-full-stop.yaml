@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../case.schema.json
-# A stop while a handler waits for room.
+# A stop while a handler waits for room. Each case takes a second.
 system: event
 cases:
-  - id: stop-publishes-the-sends-of-a-handler-that-waits-for-room
-    spec: [SV-35]
-    why: nobody runs the next stage; the second send begins during the stop, and the topic is full again afterwards
+  - id: stop-ends-the-wait-of-a-handler-for-room
+    spec: [SV-35, EX-17, EX-33]
+    why: nobody runs the next stage; the only attempt is not used up, u keeps its capacity, and another thread's send waits on until there is room
     needs: [safe_stops]
     new: [1]
     steps:
@@ -12,66 +12,46 @@ cases:
       - {call: [create, u, 1], returns: true}
       - {call: [publish, u, 0, old], returns: 0}
       - {call: [publish, t, 0, a], returns: 0}
-      - call: [serve, s, t, g, [{do: [[open, x], [note, sent, [send, u, b, {time: 5, timeout: 60000}]], [note, sent, [send, u, c, {time: 5, timeout: 60000}]]]}], {max_attempts: 1}]
+      - {call: [start, [note, other, [send, u, c, {time: 5, timeout: 60000}]]], returns: null}
+      - call: [serve, s, t, g, [{do: [[open, x], [note, own, [send, u, b, {time: 5, timeout: 60000}]], [note, own, [revoked]]], ret: throw}], {max_attempts: 1}]
         returns: null
       - {call: [gate, x], returns: null}
       - {call: [stop, s, null], returns: []}
-      - {call: [notes, sent, 2], returns: [[send, {partition: 0, offset: 1}], [send, {partition: 0, offset: 2}]]}
-      - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 0]]}}
-      - {call: [send, u, d, {time: 5, timeout: 300}], raises: full}
+      - {call: [notes, own, 0], returns: [[send, {raises: full}], [revoked, true]]}
+      - {call: [progress, t, g], returns: {members: 0, partitions: [[0, 0, 0]]}}
+      - {call: [log, 0], returns: []}
+      - {call: [notes, other, 0], returns: []}
+      - {call: [consume, l, u, g, [{match: c, ret: break}]], returns: null}
+      - {call: [handled, l], returns: [[0, 0, old, 1], [0, 1, c, 1]]}
+      - {call: [notes, other, 1], returns: [[send, {partition: 0, offset: 1}]]}
 
-  - id: stop-ends-a-cycle-that-waits-for-room
-    spec: [SV-35, EX-33]
-    why: the batch needs the room of the handler's own record
+  - id: stop-gives-back-a-batch-that-waits-for-room
+    spec: [SV-35, SV-40, EX-33]
+    why: the handler needs the room of its own record; the settled record stays settled, and a return acknowledges no other
     needs: [safe_stops]
-    new: [2]
+    new: [1]
     steps:
-      - {call: [create, t, 1], returns: true}
+      - {call: [create, t, 3], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
-      - call: [serve, s, t, g, [{do: [[open, x], [send_many, t, [{payload: b, time: 5}, {payload: c, time: 5}], {timeout: 60000}]]}]]
+      - {call: [publish, t, 1, b], returns: 0}
+      - {call: [publish, t, 2, c], returns: 0}
+      - call:
+          - serve
+          - s
+          - t
+          - g
+          - - {match: a, do: [[settle, ack, 0]]}
+            - {match: b, do: [[open, x], [note, own, [send_many, t, [{payload: d, time: 5, partition: 1}, {payload: e, time: 5, partition: 0}], {timeout: 60000}]]]}
+          - {batches: [3, 60000], max_attempts: 1}
         returns: null
       - {call: [gate, x], returns: null}
       - {call: [stop, s, null], returns: []}
+      - {call: [notes, own, 0], returns: [[send_many, {raises: full}]]}
+      - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 0], [0, 0, 0], [0, 0, 0]]}}
       - {call: [consume, l, t, g, [], {timeout: 1}], returns: null}
-      - {call: [handled, l], returns: [[0, 1, b, 1], [0, 2, c, 1]]}
+      - {call: [handled, l], returns: [[1, 0, b, 1], [2, 0, c, 1]]}
 
-  - id: stop-exceeds-max-bytes-by-half
-    spec: [SV-35, OP-03]
-    why: the two records count 200 bytes, and the handler's first send adds 100
-    needs: [safe_stops]
-    new: [9, {max_bytes: 200}]
-    steps:
-      - {call: [create, t, 1], returns: true}
-      - {call: [create, u, 1], returns: true}
-      - {call: [publish, u, 0, {repeat: x, times: 135}], returns: 0}
-      - {call: [publish, t, 0, a], returns: 0}
-      - call: [serve, s, t, g, [{do: [[open, x], [note, sent, [send, u, {repeat: x, times: 44}, {time: 5, timeout: 60000}]], [note, sent, [send, u, c, {time: 5, timeout: 300}]]]}]]
-        returns: null
-      - {call: [gate, x], returns: null}
-      - {call: [stop, s, null], returns: []}
-      - {call: [notes, sent, 2], returns: [[send, {partition: 0, offset: 1}], [send, {raises: full}]]}
-
-  - id: stop-leaves-each-topic-its-own-half-of-max-bytes
-    spec: [SV-35, OP-03]
-    why: the topics u and v get 100 bytes each, and the broker then stores twice its limit
-    needs: [safe_stops]
-    new: [9, {max_bytes: 200}]
-    steps:
-      - {call: [create, t, 1], returns: true}
-      - {call: [create, u, 1], returns: true}
-      - {call: [create, v, 1], returns: true}
-      - {call: [create, w, 1], returns: true}
-      - {call: [publish, u, 0, {repeat: x, times: 69}], returns: 0}
-      - {call: [publish, v, 0, a], returns: 0}
-      - {call: [publish, w, 0, a], returns: 0}
-      - {call: [publish, t, 0, a], returns: 0}
-      - call: [serve, s, t, g, [{do: [[open, x], [note, sent, [send, u, {repeat: x, times: 44}, {time: 5, timeout: 60000}]], [note, sent, [send, v, {repeat: x, times: 44}, {time: 5, timeout: 60000}]], [note, sent, [send, w, c, {time: 5, timeout: 300}]]]}]]
-        returns: null
-      - {call: [gate, x], returns: null}
-      - {call: [stop, s, null], returns: []}
-      - {call: [notes, sent, 3], returns: [[send, {partition: 0, offset: 1}], [send, {partition: 0, offset: 1}], [send, {raises: full}]]}
-
-  - id: stop-of-a-loop-publishes-the-send-of-its-body
+  - id: stop-of-a-loop-ends-the-wait-of-its-body-for-room
     spec: [SV-35]
     why: the loop cannot end before its body does
     needs: [safe_stops]
@@ -79,8 +59,38 @@ cases:
     steps:
       - {call: [create, t, 1], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
-      - {call: [start, [note, end, [consume, l, t, g, [{do: [[open, x], [send, t, b, {time: 5, timeout: 60000}]]}]]]], returns: null}
+      - call: [start, [note, end, [consume, l, t, g, [{do: [[open, x], [note, end, [send, t, b, {time: 5, timeout: 60000}]]]}]]]]
+        returns: null
       - {call: [gate, x], returns: null}
       - {call: [stop_loop, l], returns: null}
-      - {call: [notes, end, 1], returns: [[consume, null]]}
-      - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 0]]}}
+      - {call: [notes, end, 2], returns: [[send, {raises: full}], [consume, null]]}
+      - {call: [progress, t, g], returns: {members: 0, partitions: [[0, 0, 0]]}}
+
+  - id: stop-ends-the-waits-of-on-error-and-a-callback-for-room
+    spec: [SV-35, SV-08, SV-09]
+    why: on_error could not report the failure, so the record comes again; the callback's send begins during the stop
+    needs: [safe_stops]
+    new: [1]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [create, u, 1], returns: true}
+      - {call: [publish, u, 0, old], returns: 0}
+      - {call: [publish, t, 0, a], returns: 0}
+      - call:
+          - serve
+          - s
+          - t
+          - g
+          - [{ret: throw}]
+          - max_attempts: 1
+            on_error: {do: [[open, x], [note, own, [send, u, b, {time: 5, timeout: 60000}]]]}
+        returns: null
+      - call: [serve, r, u, g, [{do: [[settle, release, 3600000], [open, z]]}], {on_revoked: {do: [[note, own, [send, u, c, {time: 5, timeout: 60000}]]]}}]
+        returns: null
+      - {call: [gate, x], returns: null}
+      - {call: [gate, z], returns: null}
+      - {call: [start, [stop, r, null]], returns: null}
+      - {call: [stop, s, null], returns: []}
+      - {call: [service_wait, r, null], returns: null}
+      - {call: [notes, own, 0], returns: [[send, {raises: full}], [send, {raises: full}]]}
+      - {call: [progress, t, g], returns: {members: 0, partitions: [[0, 0, 0]]}}

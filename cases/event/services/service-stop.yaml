@@ -24,17 +24,16 @@ cases:
       - {call: [log, 0], returns: []}
 
   - id: service-close-waits-for-the-handler
-    spec: [SV-03]
-    why: close is stop without a limit, and can be repeated
+    spec: [SV-03, SV-41]
+    why: close has no limit, and can be repeated
     new: [4]
     steps:
       - {call: [create, t, 1], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
-      - {call: [publish, t, 0, b], returns: 1}
       - {call: [serve, s, t, g, [{do: [[note, order, [gate, x]]]}]], returns: null}
       - {call: [reached, x, 1], returns: null}
       - {call: [start, [note, order, [close_service, s]]], returns: null}
-      - {call: [until, [running, s], false], returns: null}
+      - {call: [service_wait, s, 20], raises: timed_out}
       - {call: [progress, t, g], returns: {members: 1, partitions: [[0, 0, 0]]}}
       - {call: [open, x], returns: null}
       - {call: [notes, order, 2], returns: [[gate, null], [close_service, null]]}

@@ -196,3 +196,21 @@ cases:
       - {call: [progress, t, g], returns: {members: 0, partitions: [[0, 0, 0], [0, 0, 0]]}}
       - {call: [join, t, g, b], returns: [0, 1]}
       - {call: [next_at, t, g, b, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 2}]}}
+
+  - id: file-close-stops-a-service-and-keeps-its-result
+    spec: [SV-41, FI-04]
+    why: the service stops while its handler runs, and the second record waits in the file
+    new: [4]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [create, u, 1], returns: true}
+      - {call: [publish_many, t, [[0, a], [0, b]]], returns: [0, 1]}
+      - {call: [serve, s, t, g, [{do: [[gate, x], [note, order, [send, u, c, {time: 5}]]]}]], returns: null}
+      - {call: [reached, x, 1], returns: null}
+      - {call: [start, [note, order, [close]]], returns: null}
+      - {call: [until, [running, s], false], returns: null}
+      - {call: [open, x], returns: null}
+      - {call: [notes, order, 2], returns: [[send, {partition: 0, offset: 0}], [close, null]]}
+      - {call: [reopen, first], returns: null}
+      - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 0]]}}
+      - {call: [publish, u, 0, d], returns: 1}

@@ -68,6 +68,7 @@ var affectedBy = map[string][]string{
 	surface.SafeReplay:    {surface.Retain, surface.CreateGroupAt, surface.SeekTo, surface.Services},
 	surface.NoLimit:       {surface.Services},
 	surface.SafeStops:     {surface.Services},
+	surface.CloseWarning:  {surface.Services},
 	surface.RetryLog:      {surface.Services},
 	surface.ExtraAttempts: {surface.Services},
 	surface.RestingFronts: {surface.Order},

@@ -9,7 +9,7 @@ import (
 // threads or files. Only their cases say what is correct. A hello must name them.
 const (
 	Services     = "services"      // services and loops exist, and the adapter has the steps that test them
-	CloseWarning = "close_warning" // closing a broker logs the records that are lost; only in memory
+	CloseWarning = "close_warning" // closing handles records, and logs those that are lost; only in memory
 	Cancellation = "cancellation"  // a service can cancel its handlers
 	Batches      = "batches"       // a service or a loop can take its records in batches
 	Results      = "results"       // a service looks at what its handler returns
@@ -27,7 +27,7 @@ const (
 	PubSubLog    = "pubsub_log"    // pubsub logs [HandlerFailed]
 	GivenUpLog   = "given_up_log"  // the event broker and pubsub log [GivenUp]
 
-	// SafeStops says that a stop publishes the sends that wait for room (SV-35), and that a record which keeps ending its
+	// SafeStops says that a stop ends a handler's wait for room (SV-35), and that a record which keeps ending its
 	// worker is named (CL-18).
 	SafeStops = "safe_stops"
 	// RetryLog says that a retry with a reason logs [HandlerFailed] (SV-37).
@@ -102,7 +102,6 @@ const GivenUp = "unhandled records were given up"
 // cases of a release could meet without expecting them.
 var UnjudgedEntries = []string{
 	"created a new file", "run gets no signals", "this process serves from two", "a record is settled too late",
-	"a send still waits for room",
 }
 
 // ThrowIfCancelled is the result of a rule that needs [Cancellation].

@@ -74,6 +74,7 @@ var (
 		Systems:  []string{"event", "message", "pubsub", "assign"},
 		Features: []string{NullStrings, LongIntegers, WideIntegers},
 		Errors:   map[string]string{InvalidArgument: "ValueError", TimedOut: "eventbroker.TimedOutError", Full: "eventbroker.FullError", Closed: "eventbroker.ClosedError"},
+		Results:  true,
 	}
 	inAccelerated = accelerated()
 	inAsync       = Surface{
@@ -85,6 +86,7 @@ var (
 		Errors:   inPython.Errors,
 		Serial:   true,
 		Cancels:  true,
+		Results:  true,
 	}
 	inCpp = Surface{
 		Name:     "cpp",
@@ -105,6 +107,7 @@ var (
 			Closed:          "java.lang.IllegalStateException",
 		},
 		Cancels: true,
+		Results: true,
 		Tool:    "JDK 22 or later",
 	}
 )
