@@ -131,7 +131,7 @@ func cppCalls(t *testing.T) []string {
 		named("assign", `^\[\[nodiscard\]\] inline \S+ (\w+)\(`, read(t, folder+"assign.hpp")),
 		named("eventbroker", `^\S.* (run|deliveries)\(`, text))
 	for owner, classes := range map[string][]string{
-		"Broker":        {"Broker", "EventBroker", "Owner", "Handle"},
+		"Broker":        {"EventBroker", "Owner", "Handle"},
 		"MessageBroker": {"MessageBroker", "Owner", "Handle"},
 		"PubSub":        {"PubSub"},
 		"Service":       {"Service"},
@@ -147,14 +147,6 @@ func cppCalls(t *testing.T) []string {
 		for _, class := range classes {
 			public := classBody(t, `^(?:class|struct) CLASS [:{](.*?)^(?:  private:|  protected:|};)`, class, text)
 			calls = append(calls, named(owner, method, public)...)
-		}
-	}
-	// Broker hides some calls of its base class.
-	private := classBody(t, `^class CLASS :.*?^  private:(.*?)^};`, "Broker", text)
-	hidden := named("Broker", `using EventBroker::(\w+);`, private)
-	for i, call := range calls {
-		if slices.Contains(hidden, call) {
-			calls[i] = "Event" + call
 		}
 	}
 	return calls

@@ -37,6 +37,17 @@ func (r recipe) with(text, replacement string) recipe {
 	return r
 }
 
+// untilIdle returns the recipe with a run that ends when the topic has no record that is due.
+func (r recipe) untilIdle(topic string) recipe {
+	return r.with("from eventbroker import EventBroker, run\n", `import time
+from eventbroker import EventBroker
+def run(service, topic="`+topic+`"):
+    while any(r.due * 1e9 < time.time_ns() for r in broker.delayed(topic)) or broker.inspect(topic).groups[0].lag:
+        time.sleep(0.001)
+    service.stop()
+`)
+}
+
 func (r recipe) python(text string) call {
 	c := command(r.t, python(), "-c", text)
 	c.Dir = r.folder
@@ -83,26 +94,47 @@ func TestRecipes_OutboxSendsOnceAfterAKill(t *testing.T) {
 	assert.Equal(t, "['a book', 'a book']", sentAfterKill(withoutID, "broker.send("))
 }
 
+func pipeline(t *testing.T) recipe { return findRecipe(t, "invoices").untilIdle("orders") }
+
 func TestRecipes_PipelineSendsEachResultOnce(t *testing.T) {
 	t.Parallel()
 	const invoices = "b.inspect('invoices').sent"
 	for line, want := range map[string]string{`id="order-17"`: "False\n", "invoice =": "False\n", "sent =": "True\n"} {
-		r := findRecipe(t, "invoices")
+		r := pipeline(t)
 		r.killAfter(line)
 		assert.Equal(t, want, r.run(), "killed after %s", line)
 		assert.Equal(t, "1", r.evaluate("pipeline.db", invoices), "killed after %s", line)
 	}
 
-	many := findRecipe(t, "invoices").with(`broker.send("orders", "a book", id="order-17")`,
+	many := pipeline(t).with(`broker.send("orders", "a book", id="order-17")`,
 		`[broker.send("orders", "a book", id=str(i)) for i in range(12)]`)
 	many.run()
 	assert.Equal(t, "12", many.evaluate("pipeline.db", invoices), "each record has its own id")
 
-	withoutID := findRecipe(t, "invoices").with(", id=record.id", "")
+	withoutID := pipeline(t).with(", id=record.id", "")
 	withoutID.killAfter("sent =")
 	withoutID.run()
 	assert.Equal(t, "2", withoutID.evaluate("pipeline.db", invoices))
 }
+
+// The topic of the invoices is full. The handler sends SIGTERM, and then waits for room.
+func TestRecipes_PipelineStopsWhileItWaitsForRoom(t *testing.T) {
+	t.Parallel()
+	r := findRecipe(t, "invoices").with(`"pipeline.db"`, `"pipeline.db", capacity=1`)
+	r = r.with(`    run(`, `    broker.send("invoices", "fills the topic")`+"\n    run(")
+	r = r.with("def bill(record):\n", `import os, signal, time
+def bill(record):
+    while signal.getsignal(signal.SIGTERM) == signal.SIG_DFL:  # until run begins
+        time.sleep(0.001)
+    os.kill(os.getpid(), signal.SIGTERM)
+`)
+	assert.Empty(t, r.run())
+	assert.Equal(t, "1", r.evaluate("pipeline.db", "b.inspect('invoices').sent"))
+	assert.Equal(t, "[('a book', 1)]", r.evaluate("pipeline.db",
+		"[(r.payload, r.attempt) for r in b.consume('orders', 'billing', timeout=0)]"))
+}
+
+func periodicJob(t *testing.T) recipe { return findRecipe(t, "hourly").untilIdle("hourly") }
 
 // scheduleIn2001 lets three processes schedule a tick that is long overdue, and returns the periodic job.
 func scheduleIn2001(r recipe) recipe {
@@ -116,18 +148,18 @@ const dueTicks = "[tick.due for tick in b.delayed('hourly')]"
 
 func TestRecipes_PeriodicJobRunsOnceForAllProcessesAndMissedHours(t *testing.T) {
 	t.Parallel()
-	r := scheduleIn2001(findRecipe(t, "hourly"))
+	r := scheduleIn2001(periodicJob(t))
 	assert.Equal(t, 1, strings.Count(r.run()+r.run(), "the job runs"))
 	assert.Equal(t, "[4000003200.0]", r.evaluate("jobs.db", dueTicks))
 
-	withoutID := scheduleIn2001(findRecipe(t, "hourly").with(`id=f"hour-{hour}", `, ""))
+	withoutID := scheduleIn2001(periodicJob(t).with(`id=f"hour-{hour}", `, ""))
 	assert.Equal(t, 3, strings.Count(withoutID.run(), "the job runs"))
 }
 
 func TestRecipes_PeriodicJobKeepsOneChain(t *testing.T) {
 	t.Parallel()
 	for _, line := range []string{"schedule(int(", "the job runs"} {
-		r := scheduleIn2001(findRecipe(t, "hourly")).with("schedule()  #", "#") // only the handler schedules
+		r := scheduleIn2001(periodicJob(t)).with("schedule()  #", "#") // only the handler schedules
 		r.killAfter(line)
 		assert.Equal(t, 1, strings.Count(r.run()+r.run(), "the job runs"), "killed after %s", line)
 		assert.Equal(t, "[4000003200.0]", r.evaluate("jobs.db", dueTicks), "killed after %s", line)
@@ -136,7 +168,7 @@ func TestRecipes_PeriodicJobKeepsOneChain(t *testing.T) {
 
 func TestRecipes_PeriodicJobOutlivesASlowClock(t *testing.T) {
 	t.Parallel()
-	r := findRecipe(t, "hourly").with("4_000_000_000.0", "1_000_000_000.0")
+	r := periodicJob(t).with("4_000_000_000.0", "1_000_000_000.0")
 	r.killAfter("the job runs") // the tick for 1,000,000,800 is due, but not by the clock of the process
 	assert.Equal(t, "[1000004400.0]", r.evaluate("jobs.db", dueTicks))
 }

@@ -9,6 +9,15 @@ broker/docs/workers.md:
   - starts: from eventbroker import EventBroker, run
     stop: a book
     prints: a book
+  - starts: from eventbroker import EventBroker, run
+    stop: "['book', 'pen']"
+    prints: "['book', 'pen']"
+  - starts: store := func
+    wrap: batches.go
+    prints: book pen
+  - starts: import signal
+    stop: a book
+    prints: a book
 
 broker/docs/order.md:
   - starts: from eventbroker

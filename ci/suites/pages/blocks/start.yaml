@@ -21,9 +21,11 @@ broker/docs/recipes.md:
   - starts: import sqlite3
     prints: sent a book
   - starts: from eventbroker
+    stop: "False"
     prints: "False"
   - starts: import time
     wrap: clock.py
+    stop: 1 waiting
     prints: 1 waiting
   - starts: import time
     prints: a pen
