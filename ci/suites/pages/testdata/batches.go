@@ -28,7 +28,7 @@ func main() {
 	b, _ := eventbroker.At(running, "orders.db", eventbroker.Options{})
 	defer b.Close()
 	b.CreateWith("orders", event.CreateOptions{Groups: []string{"billing"}})
-	b.SendMany(running, "orders", []event.ProducerRecord{{Payload: "book"}, {Payload: "pen"}})
+	b.SendMany(running, "orders", []event.ProducerRecord{{Payload: "book"}, {Payload: "pen"}}, event.SendManyOptions{})
 	if err := work(running, b); err != nil {
 		log.Fatal(err)
 	}
