@@ -19,6 +19,11 @@ final class Rules {
         return new JsonPrimitive(word).equals(rule.get("ret"));
     }
 
+    /** Returns the rule's result as a word. */
+    static String result(JsonObject rule) {
+        return rule.get("ret") instanceof JsonPrimitive ret ? ret.getAsString() : "true";
+    }
+
     /** Returns the first rule that matches and is not used up, or else an empty rule. */
     synchronized JsonObject choose(String payload) {
         for (int i = 0; i < used.length; i++) {

@@ -3,6 +3,7 @@ package adapter;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import io.github.eventbroker.Batch;
 import io.github.eventbroker.ConsumeOptions;
 import io.github.eventbroker.EventBroker;
@@ -16,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -33,10 +35,14 @@ abstract class ServiceTarget extends GateTarget {
         }
     }
 
-    /** The arguments of the handler or listener that follows a rule. In a loop over batches, argument is the batch. */
+    /** The arguments of the handler or listener that follows a rule. For a batch, argument is the batch. */
     private record Scope(HeldRecord record, Object argument) {}
 
     private static final ThreadLocal<Scope> SCOPE = new ThreadLocal<>();
+    private static final JsonElement DEFAULT_BATCHES = JsonParser.parseString("[64, 0]");
+    private static final List<String> RESULTS =
+            List.of("false full other error future false_future failed_future cancelled_future futures failed_futures"
+                    .split(" "));
 
     final EventBroker broker;
     private final Thread.Builder threads;
@@ -53,7 +59,14 @@ abstract class ServiceTarget extends GateTarget {
     }
 
     public void serve(String name, String topic, String group, List<JsonObject> rules) {
-        services.put(name, broker.serve(topic, group, handler(name, rules)));
+        var body = new Rules(rules);
+        services.put(
+                name,
+                hasResults(rules)
+                        ? broker.serve(topic, group, record -> answer(name, body, List.of(record), null))
+                        : broker.serve(topic, group, record -> {
+                            answer(name, body, List.of(record), null);
+                        }));
     }
 
     public void serve(String name, String topic, String group, List<JsonObject> rules, JsonObject fields)
@@ -68,18 +81,88 @@ abstract class ServiceTarget extends GateTarget {
                 case "on_revoked" -> options.onRevoked(listener);
                 case "on_error" ->
                     options.onError((record, e) -> follow(value.getAsJsonObject(), new Scope(record, text(e)), field));
+                case "batches" -> setBatches(options, value.getAsJsonArray());
                 default -> Arguments.set(options, field, value);
             }
         }
-        services.put(name, broker.serve(topic, group, options, handler(name, rules)));
+        var body = new Rules(rules);
+        Service service;
+        if (fields.has("batches")) {
+            Service.BatchHandlerWithResult handler = batch -> answer(name, body, batch, batch);
+            boolean isShort = fields.size() == 1 && fields.get("batches").equals(DEFAULT_BATCHES);
+            if (hasResults(rules)) {
+                service = isShort
+                        ? broker.serveBatches(topic, group, handler)
+                        : broker.serveBatches(topic, group, options, handler);
+            } else {
+                Service.BatchHandler plain = handler::call;
+                service = isShort
+                        ? broker.serveBatches(topic, group, plain)
+                        : broker.serveBatches(topic, group, options, plain);
+            }
+        } else {
+            Service.HandlerWithResult handler = record -> answer(name, body, List.of(record), null);
+            Service.Handler plain = handler::call;
+            service = hasResults(rules)
+                    ? broker.serve(topic, group, options, handler)
+                    : broker.serve(topic, group, options, plain);
+        }
+        services.put(name, service);
     }
 
-    private Service.Handler handler(String name, List<JsonObject> rules) {
-        var body = new Rules(rules);
-        return record -> {
-            if (Rules.ends(handle(name, body, record, null), "throw_if_cancelled") && Thread.interrupted()) {
+    private static void setBatches(ServeOptions options, JsonArray batches) {
+        int size = batches.get(0).getAsInt();
+        Duration wait = Duration.ofMillis(batches.get(1).getAsLong());
+        if (!wait.isZero()) {
+            options.batches(size, wait);
+        } else if (!batches.equals(DEFAULT_BATCHES)) {
+            options.batches(size);
+        }
+    }
+
+    private static boolean hasResults(List<JsonObject> rules) {
+        return rules.stream().anyMatch(rule -> RESULTS.contains(Rules.result(rule)));
+    }
+
+    /** Follows the rules for the records of a service's handler, and returns its result. The batch may be null. */
+    private Object answer(String name, Rules rules, List<HeldRecord> records, Batch batch) throws InterruptedException {
+        for (HeldRecord record : records) {
+            list(handled, name).add(record);
+            JsonObject rule = rules.choose(record.payload());
+            String result = Rules.result(rule);
+            String text = record.payload() + "#" + record.attempt();
+            Runnable steps = () -> follow(rule, new Scope(record, batch), text);
+            if (result.contains("future")) {
+                return futures(result, steps, new Failure(text));
+            }
+            steps.run();
+            if (RESULTS.contains(result)) {
+                return Map.of("false", false, "full", -1L, "other", 0, "error", new Failure(text))
+                        .get(result);
+            }
+            if (result.equals("throw_if_cancelled") && Thread.interrupted()) {
                 throw new InterruptedException();
             }
+        }
+        return null;
+    }
+
+    /** Returns a future, or a list with it, that ends when another thread has made the steps. */
+    private Object futures(String result, Runnable steps, Failure failure) {
+        var future = new CompletableFuture<Object>();
+        start(() -> {
+            steps.run();
+            switch (result) {
+                case "failed_future" -> future.completeExceptionally(failure);
+                case "cancelled_future" -> future.cancel(false);
+                case "false_future" -> future.complete(false);
+                default -> future.complete(null);
+            }
+        });
+        return switch (result) {
+            case "futures" -> List.of(CompletableFuture.completedFuture(null), future);
+            case "failed_futures" -> List.of(CompletableFuture.failedFuture(failure), future);
+            default -> future;
         };
     }
 
@@ -237,8 +320,12 @@ abstract class ServiceTarget extends GateTarget {
     }
 
     public void start(JsonArray step) {
+        start(() -> Calls.one(this, step));
+    }
+
+    private void start(Runnable task) {
         synchronized (threads) {
-            started.add(threads.start(() -> Calls.one(this, step)));
+            started.add(threads.start(task));
         }
     }
 
@@ -317,7 +404,9 @@ abstract class ServiceTarget extends GateTarget {
     void end() throws Exception {
         ended.complete(null);
         loops.values().forEach(Records::stop);
-        services.values().forEach(Service::close);
+        for (Service service : services.values()) {
+            service.stop(); // close would first handle the records that wait
+        }
         for (Thread thread : started) {
             thread.join();
         }

@@ -260,8 +260,8 @@ bindings/java/src/main/java/io/github/eventbroker/Service.java:
   - {what: serve drops on_revoked, at: '«options.onRevoked»', to: 'null'}
   - {what: serve drops a single on_revoked, at: '|| «onRevoked != null»', to: 'false'}
   - {what: serve drops a single on_assigned, at: '«onAssigned != null» ||', to: 'false'}
-  - {what: on_error gets no record, at: 'onError.accept(«record»', to: 'null'}
-  - {what: on_error gets another error, at: 'onError.accept(record, «error»)', to: new RuntimeException(error)}
+  - {what: on_error gets no record, at: 'onError.accept(«cursor.record»', to: 'null'}
+  - {what: on_error gets another error, at: 'onError.accept(cursor.record, «error»)', to: new RuntimeException(error)}
   - {what: on_assigned and on_revoked get no partitions, at: 'partitions(«c.read().int64()»)', to: 0L}
   - {what: serve drops the reason of a handler that throws, at: '«Reason.of(error)»', to: '""'}
   - {what: running is always true, at: '«member.call(Call::eventServiceRunning) == 1»', to: 'true'}
@@ -281,9 +281,18 @@ bindings/java/src/main/java/io/github/eventbroker/Service.java:
   - {what: service_wait stops, at: '«Abi.EVENT_UNTIL_ENDED», Deadline.NO_LIMIT', to: Abi.EVENT_UNTIL_STOPPED}
   - {what: service_wait drops limit, at: 'ENDED, «Check.millis("timeout", timeout)»', to: «» * 0, test: TimeoutTest#stopping}
   - {what: service_wait limit is too short, at: 'ENDED, «Check.millis("timeout", timeout)»', to: «» / 1000, test: TimeoutTest#stopping}
-  - {what: close_service does not wait, at: 'long timeout = «Deadline.NO_LIMIT»', to: 0L}
+  - {what: close_service does not wait, at: '«!Closing.awaitService(member.handle)»', to: 'true'}
+  - {what: close does not wait, at: '«!Closing.awaitBroker(broker)»', to: 'true', test: CloseTest#aBrokerFinishesItsPipeline}
+  - {what: an interrupted close stops other brokers, at: '«service.member.broker.number == broker.number»', to: 'true', test: CloseTest#anInterruptClosesTheBrokerAndCostsNoAttempt}
+  - {what: on_error gets a batch of several, at: '«(verdict & Abi.EVENT_SHARED) == 0»', to: 'true'}
+  - {what: service_idle drops the failure of a batch, at: '«(result & Abi.EVENT_COUNTED_FIRST) != 0»', to: result == Abi.EVENT_COUNTED_FIRST, test: ServeBatchesTest#aLambdaWithoutOptionsHasAResult}
   - {what: run drops its last service, at: 'c.eventRun(c.words(handles), «handles.length»', to: 'Math.min(«», 1)'}
   - {what: run stops no service after an interrupt, at: 'stopTogether(«handles»)', to: 'new long[0]', test: RunTest#anInterruptStopsAllServicesAndWaitsForTheirHandlers}
+bindings/java/src/main/java/io/github/eventbroker/Closing.java:
+  - {what: close_service stops, at: '«Abi.EVENT_UNTIL_CLOSED»', to: Abi.EVENT_UNTIL_STOPPED, test: CloseTest#aServiceFinishesWhatItsHandlerSends}
+  - {what: close holds up a shutdown, at: '«Log.isShuttingDown()»', to: 'false', test: CloseTest#aHookDoesNotWaitForEverForAHandlerThatExits}
+bindings/java/src/main/java/io/github/eventbroker/Caller.java:
+  - {what: a virtual thread counts as its carrier, at: '«thread.isVirtual()»', to: 'false', test: RoomTest#aStopEndsTheWaitsOfItsThreadsAndCostsNoAttempt}
 bindings/java/src/main/java/io/github/eventbroker/HandlerResult.java:
   - {what: serve acks a handler that returns false, at: 'when «!b»', to: 'b && !b', test: HandlerResultTest#aFailureFailsTheAttemptOfAService}
   - {what: serve acks the -1 of publish, at: 'Long n when n == «-1»', to: '-9', test: HandlerResultTest#aFailureFailsTheAttemptOfAService}
@@ -299,15 +308,17 @@ bindings/java/src/main/java/io/github/eventbroker/JoinRules.java:
 bindings/java/src/main/java/io/github/eventbroker/Records.java:
   - {what: consume does not watch handler_timeout, at: 'if («supervised»)', to: 'false'}
   - {what: consume drops timeout, at: 'timeout = «options.timeout»', to: 'Math.min(«», 0)', test: TimeoutTest#taking}
-  - {what: batches size is one more, at: '«Check.range("size", size, 1, Abi.EVENT_MAX_RECORDS)»', to: 'Math.min(«» + 1, Abi.EVENT_MAX_RECORDS)'}
-  - {what: batches drop wait, at: '«Check.millis("wait", wait)»', to: «» * 0}
-  - {what: batches wait is too short, at: '«Check.millis("wait", wait)»', to: «» / 1000, test: TimeoutTest#taking}
   - {what: batches without wait drop size, at: 'batches(«size», Duration.ZERO)', to: '1', test: ApiTest#takesLongBinaryRecordsInOneCall}
   - {what: consume acks a body that throws, at: '«Abi.EVENT_FAIL»', to: Abi.EVENT_ACK}
   - {what: consume drops the reason of a body that throws, at: '«Reason.of(e)»', to: 'null', test: WorkerTest#aReasonMayHaveHalfOfASurrogatePair}
 bindings/java/src/main/java/io/github/eventbroker/Member.java:
   - {what: a handler's record has group for topic, at: 'read(«member.topic», in', to: member.group}
   - {what: a batch has group for topic, at: 'read(«member.topic», count', to: member.group}
+  - {what: batches size is one more, at: '«Check.range("size", size, 1, Abi.EVENT_MAX_BATCH)»', to: 'Math.min(«» + 1, Abi.EVENT_MAX_BATCH)'}
+  - {what: batches drop wait, at: '«Check.millis("wait", wait)»', to: «» * 0}
+  - {what: batches wait is too short, at: '«Check.millis("wait", wait)»', to: «» / 1000, test: TimeoutTest#taking}
+  - {what: serve_batches has another default size, at: 'new Batching(«64»', to: '63', test: ServeBatchesTest#aBatchHas64RecordsByDefault}
+  - {what: serve_batches takes prefetch, at: 'if («batching != null»)', to: 'false', test: ServeBatchesTest#aRefusedOptionAddsNoGroup}
   - {what: batch is reversed, at: '«ConsumerRecord.read(member.topic, count, c)»', to: «».reversed()}
   - {what: batches drop timeout, at: 'wait, «timeout», slice', to: 'Math.min(timeout, 0)', test: TimeoutTest#taking}
 bindings/java/src/main/java/io/github/eventbroker/HeldRecord.java:

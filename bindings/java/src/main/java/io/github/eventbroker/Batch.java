@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.RandomAccess;
 
 /**
- * The records of one iteration of {@link Records#batches}, as an unmodifiable list that is never empty. You can settle
- * each record yourself. The loop settles the others when your code has finished.
+ * The records of one call of a {@link Service.BatchHandler} or one iteration of {@link Records#batches}, as an
+ * unmodifiable list that is never empty. You can settle each record yourself. The service or loop settles the others
+ * when your code has finished.
  */
 public final class Batch extends AbstractList<HeldRecord> implements RandomAccess {
     private final Member member;

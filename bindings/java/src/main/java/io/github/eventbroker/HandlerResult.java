@@ -49,8 +49,8 @@ final class HandlerResult {
     private HandlerResult() {}
 
     /** Waits for the result of a service's handler, and throws its failure. */
-    static void awaitInService(Object result, HeldRecord record) throws Exception {
-        Throwable failure = await(result, List.of(record));
+    static void awaitInService(Object result, List<HeldRecord> records) throws Exception {
+        Throwable failure = await(result, records);
         if (failure != null) {
             throw failure instanceof Exception exception ? exception : unchecked(failure);
         }

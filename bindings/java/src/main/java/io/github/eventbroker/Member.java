@@ -3,6 +3,8 @@ package io.github.eventbroker;
 import static java.lang.foreign.ValueLayout.JAVA_LONG_UNALIGNED;
 
 import java.lang.ref.Reference;
+import java.time.Duration;
+import java.util.List;
 
 /** The new member of a group behind a loop or a service: a handle from eb_event_service, which has all the rules. */
 final class Member {
@@ -12,8 +14,8 @@ final class Member {
     final String group;
     private long recordSize; // bytes of the longest record
 
-    /** Joins the group. */
-    Member(Handle broker, String topic, String group, ServeOptions options, long flags) {
+    /** Joins the group. batching is null, except for a service of batches. */
+    Member(Handle broker, String topic, String group, ServeOptions options, long flags, Batching batching) {
         this.broker = broker.root();
         this.topic = topic;
         this.group = group;
@@ -32,7 +34,11 @@ final class Member {
             }
             return c.eventServiceClose();
         });
-        handle.call(c -> c.eventServiceJoin(c.log(null))); // if this fails, the garbage collector closes the handle
+        // If a call fails, the garbage collector closes the handle.
+        if (batching != null) { // before the join, this only validates, so a refusal adds no group
+            new BatchCursor(this, batching).advance(Thread.currentThread(), Deadline.NO_LIMIT, 0);
+        }
+        handle.call(c -> c.eventServiceJoin(c.log(null)));
     }
 
     /** Makes a call. After the handle was closed it returns 0, which means "ended" or "too late" for every function. */
@@ -98,17 +104,23 @@ final class Member {
     static class Cursor {
         final Member member;
         volatile long delivery; // the number of the last delivery, even if its record did not fit into the heap
-        HeldRecord record;
+        HeldRecord record; // of a batch, the first record
+        Batch batch; // null unless this is a BatchCursor
 
         Cursor(Member member) {
             this.member = member;
+        }
+
+        /** Returns the records that the cursor has taken last. */
+        List<HeldRecord> records() {
+            return batch != null ? batch : record != null ? List.of(record) : List.of();
         }
 
         /** Finishes the last record, takes the next record for the thread, and returns an eb_event_step. */
         long advance(Thread holder, long timeout, long slice) {
             return member.call(c -> {
                 c.reserve(1, member.recordSize);
-                long step = c.eventServiceNext(holder.threadId(), delivery, timeout, slice, c.log(null));
+                long step = c.eventServiceNext(Caller.numberOf(holder), delivery, timeout, slice, c.log(null));
                 if (step == Abi.EVENT_RECORD) {
                     delivery = Libc.MEMORY.get(JAVA_LONG_UNALIGNED, c.output() + 8);
                     FrameReader in = c.read();
@@ -120,32 +132,41 @@ final class Member {
         }
     }
 
-    /** The position of a loop over batches. The delivery of its first record stands for a batch. */
+    /** The most records of a batch, and the milliseconds that its first record waits for the others. */
+    record Batching(int size, long millis) {
+        static final Batching DEFAULT = new Batching(64, 0);
+
+        static Batching of(int size, Duration wait) {
+            return new Batching(Check.range("size", size, 1, Abi.EVENT_MAX_BATCH), Check.millis("wait", wait));
+        }
+    }
+
+    /** The position of a worker or a loop that takes batches. The delivery of its first record stands for a batch. */
     static final class BatchCursor extends Cursor {
         private final int size;
         private final long wait;
-        Batch batch;
 
-        BatchCursor(Member member, int size, long wait) {
+        BatchCursor(Member member, Batching batching) {
             super(member);
-            this.size = size;
-            this.wait = wait;
+            size = batching.size;
+            wait = batching.millis;
         }
 
         @Override
         long advance(Thread holder, long timeout, long slice) {
             return member.call(c -> {
                 long step = c.eventServiceNextBatch(
-                        holder.threadId(), delivery, size, wait, timeout, slice, c.output(), c.log(null));
+                        Caller.numberOf(holder), delivery, size, wait, timeout, slice, c.output(), c.log(null));
                 if (step != Abi.EVENT_RECORD) {
                     return step;
                 }
                 delivery = c.read().int64();
                 long count = c.eventServiceBatch(delivery);
-                if (count == 0) { // the loop was closed between the two calls
+                if (count == 0) { // the loop was closed between the two calls, or the batch is overdue
                     return (long) Abi.EVENT_AGAIN;
                 }
                 batch = new Batch(member, ConsumerRecord.read(member.topic, count, c));
+                record = batch.getFirst();
                 return step;
             });
         }

@@ -114,6 +114,10 @@ record Sending<T>(Factory<T> factory) {
         long sender = broker.call(Handle.numberFrom(start));
         Throwable failure = null;
         try {
+            long thread = Caller.numberOf(Thread.currentThread());
+            if (thread != 0) { // the sender follows only the platform thread that has started it
+                Call.run(sender, c -> c.eventSenderFollow(thread));
+            }
             Wait.forRoom(sender, deadline);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

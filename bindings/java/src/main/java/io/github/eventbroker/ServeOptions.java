@@ -4,8 +4,9 @@ import java.time.Duration;
 import java.util.function.BiConsumer;
 
 /**
- * Options of {@link EventBroker#serve}, for example {@code new ServeOptions().workers(3)}. By default, a failing record
- * is retried for an hour, with back-offs from 100 ms to a minute.
+ * Options of {@link EventBroker#serve} and {@link EventBroker#serveBatches}, for example {@code new
+ * ServeOptions().workers(3)}. By default, a failing record is retried for an hour, with back-offs from 100 ms to a
+ * minute.
  */
 public final class ServeOptions {
     int workers = 1;
@@ -18,6 +19,7 @@ public final class ServeOptions {
     private int order = EventBroker.Order.OMITTED;
     private int prefetch;
     private String member;
+    Member.Batching batching; // null if it is not set
     BiConsumer<HeldRecord, Throwable> onError;
     Service.PartitionListener onAssigned;
     Service.PartitionListener onRevoked;
@@ -35,8 +37,8 @@ public final class ServeOptions {
     }
 
     /**
-     * Sets the order, which an existing group must have too. With {@link EventBroker#at}, the default is the group's
-     * order, and {@code KEY} for a new group. Otherwise it is {@code PARTITION}.
+     * Sets the order, which an existing group must have too. The default is the group's order. A new group has the
+     * order {@code KEY} with {@link EventBroker#at}, and otherwise {@code PARTITION}.
      *
      * <p>With {@code KEY}, partitions have no owners, so {@link #onAssigned} and {@link #onRevoked} are invalid
      * arguments. With these listeners, the default for a new group is {@code PARTITION}.
@@ -108,9 +110,27 @@ public final class ServeOptions {
     /**
      * Sets how many records the service may take before a worker is free, up to 1,024. Their acknowledgements go out
      * together, so more records come again after a crash. The default, 0, prefetches none. It has no effect in memory.
+     * {@link EventBroker#serveBatches} refuses it.
      */
     public ServeOptions prefetch(int prefetch) {
         this.prefetch = prefetch;
+        return this;
+    }
+
+    /**
+     * Sets the most records in a batch of {@link EventBroker#serveBatches}, from 1 through 1,024. The default is 64.
+     * {@link EventBroker#serve} refuses this option.
+     */
+    public ServeOptions batches(int size) {
+        return batches(size, Duration.ZERO);
+    }
+
+    /**
+     * Does the same as {@link #batches(int)}, but the first record of a batch waits this long for the batch to fill.
+     * The wait does not slow a backlog.
+     */
+    public ServeOptions batches(int size, Duration wait) {
+        batching = Member.Batching.of(size, wait);
         return this;
     }
 
@@ -122,7 +142,7 @@ public final class ServeOptions {
 
     /**
      * Sets a function that the worker calls if the handler fails, before it settles the record. By default, the
-     * service logs a warning.
+     * service logs a warning. A batch of several records only has that warning, because its records come again alone.
      */
     public ServeOptions onError(BiConsumer<HeldRecord, Throwable> onError) {
         this.onError = Check.notNull("on_error", onError);

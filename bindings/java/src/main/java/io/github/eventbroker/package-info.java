@@ -31,7 +31,8 @@
  *
  * <p><b>Interrupts</b> end a wait, except the wait for a cluster's answer or a file's lock. A loop then ends, {@link
  * PubSub#publish} throws {@link BrokerException}, and most other methods throw {@link InterruptedException}. If {@code
- * send} has already published its record, it returns normally, and the thread stays interrupted.
+ * send} has already published its record, it returns normally, and the thread stays interrupted. So it does after
+ * {@code close}, which closes nevertheless.
  *
  * <p><b>Memory.</b> Records are outside the heap, so {@link BrokerOptions#maxBytes} limits them, and {@code -Xmx} does
  * not. Close a broker to free them, because the garbage collector does not know its size. An {@link OutOfMemoryError}

@@ -146,12 +146,13 @@ class WorkerTest {
     @ValueSource(booleans = {false, true})
     void anInterruptGivesBackABatchThatWaitsToFill(boolean virtual) throws Exception {
         Records records = broker.consume("t", "g");
+        broker.seek("t", "g", 0, 1); // a batch does not wait while its partition has a backlog
         var loop = records.batches(2, Duration.ofHours(1)).iterator();
         assertThrows(IllegalStateException.class, records::iterator);
         var task = start(virtual, () -> !loop.hasNext() && Thread.interrupted());
         eventually(() -> broker.details("t").groups().getFirst().inFlight() == 1);
         assertTrue(task.looping().interrupt().result());
-        assertRemaining("a1", "b1");
+        assertRemaining("b1");
     }
 
     @ParameterizedTest
