@@ -442,6 +442,31 @@ TEST(Service, LeavesALaterMemberOfItsNameAlone) {
     EXPECT_EQ(broker.poll("t", "g", "m", 1).size(), 1U);
 }
 
+TEST(Service, TakesBatchesOf64ByDefault) {
+    EventBroker broker = EventBroker::at("memory:");
+    broker.create("t", {"g"});
+    for (int key = 0; key < 70; ++key) {
+        broker.send("t", "a", {std::to_string(key)});
+    }
+    std::vector<std::size_t> sizes;
+    broker.serve_batches("t", "g", [&](const eventbroker::Batch &batch) { sizes.push_back(batch.size()); }).drain();
+    EXPECT_EQ(sizes, (std::vector<std::size_t>{64, 6}));
+}
+
+TEST(Service, RetriesTheRecordsOfABatchWhoseHandlerEndsItsThread) {
+    SKIP_IF(no_thread_exit);
+    EventBroker broker = with_records(2);
+    std::vector<std::size_t> sizes;
+    const auto handler = [&](const eventbroker::Batch &batch) {
+        sizes.push_back(batch.size());
+        if (batch.size() > 1) {
+            end_thread();
+        }
+    };
+    broker.serve_batches("t", "g", handler, quiet()).drain();
+    EXPECT_EQ(sizes, (std::vector<std::size_t>{2, 1, 1}));
+}
+
 TEST(Service, RefusesWrongOptions) {
     EventBroker broker = with_records(1);
     EXPECT_TRUE(refuses("workers", [&] { (void)broker.serve("t", "g", ignore, {0}); }));
@@ -449,6 +474,7 @@ TEST(Service, RefusesWrongOptions) {
     EXPECT_TRUE(refuses("handler", [&] { (void)broker.serve("t", "g", nullptr); }));
     EXPECT_TRUE(refuses("handler", [&] { (void)broker.serve("t", "g", decltype (&ignore)()); }));
     EXPECT_TRUE(refuses("handler", [&] { (void)broker.serve("t", "g", std::function<void(const HeldRecord &)>()); }));
+    EXPECT_TRUE(refuses("handler", [&] { (void)broker.serve_batches("t", "g", nullptr); }));
     EXPECT_TRUE(broker.groups("t").empty()) << "a member has joined";
     EXPECT_TRUE(refuses("timeout", [&] { broker.serve("t", "g", ignore).stop(-1ms); }));
 }

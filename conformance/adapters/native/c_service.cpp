@@ -58,7 +58,7 @@ struct Member : Owned<eb_event_service_close> {
         eb_event_service_options options{};
         options.size = sizeof options;
         options.flags = flags | EB_EVENT_SUPERVISED; // cases read the log, and let handlers hang
-        
+
         options.workers = given.value("workers", options.workers);
         options.max_attempts = max_attempts(given, EB_EVENT_NO_LIMIT);
         options.backoff_ms = given.value("backoff", options.backoff_ms);
@@ -148,6 +148,9 @@ class CService : public Started {
     CService(std::uint64_t broker, const Job &job)
         : job_(job),
           member_(broker, job, (has_callbacks() ? EB_EVENT_CALLBACKS : 0) | (job.on_error ? EB_EVENT_ON_ERROR : 0)) {
+        if (std::int64_t number = 0; has_batches()) {
+            member_.next_batch(number, job.options["batches"], -1); // before the join, it only validates
+        }
         check(eb_event_service_join(member_.handle, Logged().entry()));
         for (std::int64_t i = 0; i < member_.workers; ++i) {
             threads_.emplace_back(&CService::handle_records, this);
@@ -190,13 +193,14 @@ class CService : public Started {
     void drain(Limit limit) override { wait_at_once(EB_EVENT_UNTIL_DRAINED, limit); }
     void wait_idle(Limit limit) override { wait_at_once(EB_EVENT_UNTIL_IDLE, limit); }
     void wait(Limit limit) override { wait_at_once(EB_EVENT_UNTIL_ENDED, limit); }
-    void close() override { wait_at_once(EB_EVENT_UNTIL_STOPPED, std::nullopt); }
+    void close() override { wait_at_once(EB_EVENT_UNTIL_CLOSED, std::nullopt); }
     bool running() override { return check(eb_event_service_running(member_.handle)) == 1; }
 
     [[nodiscard]] std::uint64_t handle() const { return member_.handle; }
 
   private:
     [[nodiscard]] bool has_callbacks() const { return job_.on_assigned || job_.on_revoked; }
+    [[nodiscard]] bool has_batches() const { return job_.options.contains("batches"); }
 
     /// Throws the first failure of a handler if the library reports it.
     void wait_at_once(std::int64_t until, Limit limit) {
@@ -208,7 +212,8 @@ class CService : public Started {
         }
     }
 
-    /// Calls code of the case. Returns the text of its failure, if the library has counted one.
+    /// Calls code of the case. Returns the text of its failure, if the library has counted one that no other record
+    /// shares.
     template <typename Call>
     std::optional<std::string> attempt(std::int64_t source, Call call) {
         try {
@@ -218,20 +223,34 @@ class CService : public Started {
             const std::string text = error.what(), reason = handler_error_type + text;
             const std::int64_t result = check(eb_event_service_fail(member_.handle, source, caller_delivery,
                                                                     reason.data(), length(reason), Logged().entry()));
-            if (result == EB_EVENT_COUNTED_FIRST) {
+            if ((result & EB_EVENT_COUNTED_FIRST) != 0) {
                 const std::lock_guard guard(mutex_);
                 failure_ = text;
             }
-            return result == EB_EVENT_IGNORED ? std::nullopt : std::optional(text);
+            return result == EB_EVENT_IGNORED || (result & EB_EVENT_SHARED) != 0 ? std::nullopt : std::optional(text);
+        }
+    }
+
+    /// Calls the handler, and on_error with the record.
+    template <typename Handle>
+    void deliver(const Record &record, Handle call_handler) {
+        const auto error = attempt(EB_EVENT_IN_HANDLER, call_handler);
+        if (error && job_.on_error) {
+            attempt(EB_EVENT_IN_ON_ERROR, [&] { job_.on_error(record, *error); });
         }
     }
 
     void handle_records() {
         caller = member_.handle;
-        while (const std::optional<Record> record = member_.next(caller_delivery, -1)) {
-            const auto error = attempt(EB_EVENT_IN_HANDLER, [&] { job_.handler(*record); });
-            if (error && job_.on_error) {
-                attempt(EB_EVENT_IN_ON_ERROR, [&] { job_.on_error(*record, *error); });
+        if (!has_batches()) {
+            while (const std::optional<Record> record = member_.next(caller_delivery, -1)) {
+                deliver(*record, [&] { job_.handler(*record); });
+            }
+            return;
+        }
+        while (const auto batch = member_.next_batch(caller_delivery, job_.options["batches"], -1)) {
+            if (!batch->records.empty()) { // otherwise they were taken away
+                deliver(batch->records[0], [&] { job_.batch_handler(*batch); });
             }
         }
     }
@@ -268,6 +287,13 @@ struct Loop : Member {
 } // namespace
 
 std::shared_ptr<Started> serve(std::uint64_t broker, const Job &job) { return std::make_shared<CService>(broker, job); }
+
+void close_services(std::uint64_t broker) {
+    Owned<eb_event_waiter_close> waiter;
+    if (eb_event_close_waiter(broker, 0, caller, caller_delivery, &waiter.handle) == 1) {
+        check(eb_event_waiter_wait(waiter.handle, -1, Logged().entry()));
+    }
+}
 
 void run_services(const std::vector<std::shared_ptr<Started>> &services) {
     std::vector<std::uint64_t> handles;

@@ -111,6 +111,15 @@ std::shared_ptr<Started> serve(std::uint64_t broker, const Job &job) {
     const auto promise = std::make_shared<std::promise<void>>();
     const auto handler = [follow = job.handler, promise](const HeldRecord &record) { follow(convert(record)); };
     Broker borrowed = Broker::from_handle(broker);
+    if (const json batches = job.options.value("batches", json()); !batches.is_null()) {
+        const auto handle_batch = [follow = job.batch_handler, promise](const Batch &batch) { follow(convert(batch)); };
+        Broker::BatchOptions wanted{integer(batches.at(0))};
+        if (batches.at(1) != 0) {
+            wanted.wait = milliseconds(integer(batches[1]));
+        }
+        return std::make_shared<CppService>(borrowed.serve_batches(job.topic, job.group, handle_batch, options, wanted),
+                                            promise->get_future());
+    }
     return std::make_shared<CppService>(borrowed.serve(job.topic, job.group, handler, options), promise->get_future());
 }
 

@@ -46,13 +46,13 @@ class Services {
                 stop();
             }
             for (const auto &[name, service] : services) {
-                service->close();
+                service->stop(std::nullopt);
             }
             for (std::thread &thread : threads) {
                 thread.join();
             }
             guard.lock();
-            changed_.wait(guard, [&] { return following_ == 0; }); // close() does not wait for overdue handlers
+            changed_.wait(guard, [&] { return following_ == 0; }); // stop() does not wait for overdue handlers
         }
         services_.clear();
     }

@@ -36,7 +36,7 @@ struct Record {
     std::function<json(const std::string &name)> header; ///< returns the result of the step header
 };
 
-/// The records that the body of a loop over batches holds.
+/// The records of a batch that a handler or the body of a loop holds.
 struct HeldBatch {
     std::vector<Record> records;
     std::function<void(std::int64_t outcome, const Record::Reason &)> settle; ///< takes EB_EVENT_ACK or EB_EVENT_FAIL
@@ -74,6 +74,9 @@ using Announce = std::function<void(std::function<void()> stop)>;
 std::shared_ptr<Started> serve(std::uint64_t broker, const Job &job);
 void consume(std::uint64_t broker, const Job &job, const Announce &announce);
 void run_services(const std::vector<std::shared_ptr<Started>> &services);
+
+/// Does what a program in C does before eb_event_close. Only c_service.cpp defines it.
+void close_services(std::uint64_t broker);
 
 /// Adds the operations of services and loops to the system of an event broker.
 System with_services(System system, std::uint64_t broker);

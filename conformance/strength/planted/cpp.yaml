@@ -85,6 +85,7 @@ bindings/cpp/include/eventbroker/event.hpp:
   - {what: connect takes url for name, at: 'eb_event_connect, url, «name»', to: url, test: Stub.Connect}
   - {what: connect_existing drops its options, at: 'existing, url, name, «options»', to: ConnectOptions(), test: Stub.ConnectExisting}
   - {what: connect sets max_bytes, at: 'capacity_per_partition, options, «0»)', to: '1', test: Stub.Connect}
+  - {what: close leaves the work, at: 'close_services(«owned»)', to: '0'}
   - {what: close drops its warning, at: 'close_and_print(«broker»,', to: '0'}
   - {what: close drops the error of the file, at: '= «owned_handle()»', to: '0', test: Stub.CloseThrows}
   - {what: a destructor drops the error of the file, at: 'print_error(«error»)', to: 'std::make_exception_ptr(std::bad_alloc())', test: Stub.ADestructorPrintsTheErrorOfClose}
@@ -247,7 +248,12 @@ bindings/cpp/include/eventbroker/workers.hpp:
   - {what: causes lack the reason of a handler that throws, at: '«text.size()»', to: '0'}
   - {what: stop returns no late records, at: '«(result & EB_EVENT_GAVE_UP) == 0»', to: 'true'}
   - {what: service_idle drops the error of a handler, at: '«(result & (EB_EVENT_FAILED | EB_EVENT_CRASHED)) != 0»', to: 'false'}
-  - {what: close_service does not wait, at: 'current_delivery, EB_EVENT_UNTIL_STOPPED, «-1»', to: '0'}
+  - {what: close_service does not wait, at: 'current_delivery, EB_EVENT_UNTIL_CLOSED, «-1»', to: '0'}
+  - {what: close_service leaves the work, at: 'current_delivery, «EB_EVENT_UNTIL_CLOSED», -1', to: EB_EVENT_UNTIL_STOPPED}
+  - {what: serve_batches drops size, at: '«job_.batches.size».value_or', to: 'std::optional<Integer>()'}
+  - {what: serve_batches drops wait, at: '«job_.batches.wait».value_or', to: 'std::optional<Duration>()'}
+  - {what: serve_batches joins before it validates, at: '«new_worker()->batches->next(-1)»', to: 'static_cast<void>(0)'}
+  - {what: on_error gets the failure of a batch, at: 'return «result == EB_EVENT_COUNTED» ||', to: 'result > EB_EVENT_IGNORED'}
 
 bindings/cpp/include/eventbroker/service.hpp:
   - {what: stop drains, at: '«EB_EVENT_UNTIL_STOPPED»', to: EB_EVENT_UNTIL_DRAINED}

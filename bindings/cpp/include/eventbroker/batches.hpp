@@ -1,4 +1,4 @@
-/// batches.hpp - Batches: a loop whose body gets several records at a time.
+/// batches.hpp - Batch: several records at a time, and Batches: a loop over them.
 ///
 ///     for (const eventbroker::Batch &batch : broker.consume("orders", "billing").batches(50)) {
 ///         insert_all(batch);
@@ -22,8 +22,13 @@
 
 namespace eventbroker {
 
-/// The records that the body of a loop over Records::batches is handling: at least one. The loop uses the same object
-/// for the next batch. You may settle single records; the end of the body settles the others.
+namespace EVENTBROKER_DETAIL {
+class BatchBuffer;
+}
+
+/// The records that a handler of EventBroker::serve_batches or the body of a loop over Records::batches is handling: at
+/// least one. The service or loop uses the same object for the next batch. You may settle single records; the end of
+/// your code settles the others.
 class Batch {
   public:
     [[nodiscard]] std::vector<HeldRecord>::const_iterator begin() const noexcept { return records_.begin(); }
@@ -41,7 +46,7 @@ class Batch {
     void retry_because(Text reason) const noexcept { finish(EB_EVENT_FAIL, reason); }
 
   private:
-    friend class Batches;
+    friend detail::BatchBuffer;
 
     explicit Batch(std::uint64_t service) noexcept : service_(service) {}
 
@@ -53,6 +58,56 @@ class Batch {
     std::int64_t number_ = 0; // 0 before the first batch
     std::vector<HeldRecord> records_;
 };
+
+namespace EVENTBROKER_DETAIL {
+
+/// Takes one batch at a time, for a loop or a worker. The member must outlive it.
+class BatchBuffer {
+  public:
+    BatchBuffer(const Member &member, std::int64_t size, std::int64_t wait) noexcept
+        : member_(member), size_(size), wait_(wait), batch_(member.handle) {}
+
+    [[nodiscard]] const Batch &batch() const noexcept { return batch_; }
+    [[nodiscard]] std::int64_t delivery() const noexcept { return batch_.number_; } ///< 0 before the first batch
+
+    /// Does the same as RecordBuffer::next. Before the member has joined, it only validates size and wait.
+    bool next(std::int64_t timeout) {
+        const auto take = [this](std::int64_t left) {
+            return eb_event_service_next_batch(member_.handle, 0, delivery(), size_, wait_, left, -1, &batch_.number_,
+                                               Log().entry());
+        };
+        while (await_step(timeout, take)) {
+            if (read()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+  private:
+    /// Reads the records, and returns false if they were taken away. Without memory, it gives them back.
+    bool read() {
+        try {
+            batch_.records_ = with_buffer<eb_event_consumer_record>(
+                [this](eb_event_consumer_record *frame, std::int64_t size) {
+                    return eb_event_service_batch(member_.handle, delivery(), frame, size);
+                },
+                [this](const eb_event_consumer_record *frame, std::int64_t count) {
+                    return RecordBuffer::read_all(member_, frame, count);
+                });
+        } catch (...) {
+            batch_.finish(EB_EVENT_RELEASE, "");
+            throw;
+        }
+        return !batch_.records_.empty();
+    }
+
+    const Member &member_;
+    std::int64_t size_, wait_; // wait_ is in milliseconds
+    Batch batch_;
+};
+
+} // namespace EVENTBROKER_DETAIL
 
 /// The range that Records::batches returns. It keeps the member in its group, even if the Records are destroyed.
 class Batches {
@@ -70,19 +125,14 @@ class Batches {
       public:
         Iterator(const Iterator &) = delete;
         Iterator &operator=(const Iterator &) = delete;
-        EVENTBROKER_VERSIONED ~Iterator() { detail::leave_loop(batch_.service_, batch_.number_, exceptions_); }
+        EVENTBROKER_VERSIONED ~Iterator() { detail::leave_loop(member_->handle, buffer_.delivery(), exceptions_); }
 
-        const Batch &operator*() const noexcept { return batch_; }
-        const Batch *operator->() const noexcept { return &batch_; }
+        const Batch &operator*() const noexcept { return buffer_.batch(); }
+        const Batch *operator->() const noexcept { return &buffer_.batch(); }
 
         /// Acknowledges the batch and waits for the next one.
         EVENTBROKER_VERSIONED Iterator &operator++() {
-            do {
-                more_ = detail::await_step(timeout_, [this](std::int64_t left) {
-                    return eb_event_service_next_batch(batch_.service_, 0, batch_.number_, size_, wait_, left, -1,
-                                                       &batch_.number_, detail::Log().entry());
-                });
-            } while (more_ && !read());
+            more_ = buffer_.next(timeout_);
             return *this;
         }
 
@@ -92,33 +142,15 @@ class Batches {
         friend Batches;
 
         EVENTBROKER_VERSIONED explicit Iterator(const Batches &batches)
-            : member_(batches.member_), size_(batches.size_), wait_(batches.wait_), timeout_(batches.timeout_),
-              batch_(member_->handle) {
+            : member_(batches.member_), timeout_(batches.timeout_), buffer_(*member_, batches.size_, batches.wait_) {
             ++*this;
         }
 
-        /// Reads the records, and returns false if they were taken away. Without memory, it gives them back.
-        EVENTBROKER_VERSIONED bool read() {
-            try {
-                batch_.records_ = detail::with_buffer<eb_event_consumer_record>(
-                    [this](eb_event_consumer_record *frame, std::int64_t size) {
-                        return eb_event_service_batch(batch_.service_, batch_.number_, frame, size);
-                    },
-                    [this](const eb_event_consumer_record *frame, std::int64_t count) {
-                        return detail::RecordBuffer::read_all(*member_, frame, count);
-                    });
-            } catch (...) {
-                batch_.finish(EB_EVENT_RELEASE, "");
-                throw;
-            }
-            return !batch_.records_.empty();
-        }
-
         std::shared_ptr<const detail::Member> member_;
-        std::int64_t size_, wait_, timeout_;
+        std::int64_t timeout_;
         int exceptions_ = std::uncaught_exceptions();
         bool more_ = false;
-        Batch batch_;
+        detail::BatchBuffer buffer_;
     };
 
     /// Waits for the first batch.
