@@ -218,11 +218,14 @@ func shim_go_event_join_with(
 	handle C.uint64_t, topic, group, member string, rules C.eb_event_rules, partitions *C.uint64_t,
 ) C.int64_t {
 	return call(handle, func(b *event.Broker) (int64, error) {
+		if _, err := readSwitch("jitter", rules.jitter); err != nil {
+			return 0, err
+		}
 		owned, err := b.JoinWith(topic, group, member, event.Rules{
 			MaxAttempts: int(rules.max_attempts),
 			Backoff:     duration(rules.backoff_ms),
 			MaxBackoff:  duration(rules.max_backoff_ms),
-			Jitter:      rules.jitter > 0,
+			Jitter:      rules.jitter == C.EB_ON,
 			HandOver:    duration(rules.hand_over_ms),
 			Order:       readOrder(rules.order),
 		})

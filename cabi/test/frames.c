@@ -155,7 +155,7 @@ int main(void) {
     CHECK_REFUSES(send_many(records, INT64_MAX, buf, sizeof buf), "records");
 
     /* The first of them, with the id "i" and a delay, which replaces an earlier record. */
-    static const int64_t record[] = {-1, 1, 'a', 7, 1, 'k', 1, 1, 'n', 1, 'v', 1, 'i', 1000, 0, 1};
+    static const int64_t record[] = {-1, 1, 'a', 7, 1, 'k', 1, 1, 'n', 1, 'v', 1, 'i', 1000, 0, EB_EVENT_LATEST};
     malformed(send_record, record, sizeof record, "record");
     CHECK_REFUSES(send_record(record, INT64_MAX, buf, sizeof buf), "record");
 

@@ -111,8 +111,9 @@ int main(int, char **arguments) {
     CHECK_EQ(eb_event_close(open["event broker"]), EB_OK);
     CHECK_EQ(eb_pubsub_close(open["pubsub broker"], 0), EB_OK);
     for (const Function &f : functions) /* a closed broker is reported before a wrong argument, too */
-        if (!f.closes() && (f.kind() == "event topic" || f.kind() == "event consumer" || f.kind() == "event sender" ||
-                            f.kind() == "pubsub walk"))
+        if (!f.closes() && f.name != "eb_event_sender_follow" /* which takes any number */ &&
+            (f.kind() == "event topic" || f.kind() == "event consumer" || f.kind() == "event sender" ||
+             f.kind() == "pubsub walk"))
             check_eq(f.call(f.wrong(open[f.kind()])), EB_CLOSED, f.name.c_str(), __FILE__, __LINE__);
     return 0;
 }

@@ -48,7 +48,7 @@ static void sizes(const struct system *system) {
 
 /* The options binary and kafka_limits are 0 or 1. An older program does not have them. */
 static void switches(const struct system *system) {
-    static const int64_t wrong[] = {-1, 2, WIDE, WIDE + 1, INT64_MIN};
+    static const int64_t wrong[] = {EB_OFF, 2, WIDE, WIDE + 1, INT64_MIN};
     static const char *const names[] = {"binary", "kafka_limits"};
     for (int64_t i = 0; i < 2; i++) {
         int64_t options[16] = {0};
@@ -128,6 +128,7 @@ static void subscriptions(void) {
     check_subscription(broker, (eb_pubsub_subscription){.size = size, .group = "g", .group_len = -1}, "group");
     check_subscription(broker, (eb_pubsub_subscription){.size = size, .policy = WIDE}, "policy");
     check_subscription(broker, (eb_pubsub_subscription){.size = size, .filtered = 2}, "filtered");
+    check_subscription(broker, (eb_pubsub_subscription){.size = size, .filtered = EB_OFF}, "filtered");
     broker = pubsub_broker_with_topic(EB_PUBSUB_LANES, 1);
     CHECK_REFUSES(eb_pubsub_subscribe(broker, S("t"), S("n"), 1, NULL, NULL), "worker");
 }
@@ -142,8 +143,12 @@ static void rules_and_services(void) {
     CHECK_EQ(eb_event_join_with(broker, S("t"), S("g"), S("m"), &rules, &out), EB_OK);
     rules = (eb_event_rules){.size = sizeof rules, .hand_over_ms = WIDE * 1000000 + 1};
     CHECK_REFUSES(eb_event_join_with(broker, S("t"), S("g"), S("n"), &rules, &out), "hand_over");
+    rules = (eb_event_rules){.size = sizeof rules, .jitter = 2};
+    CHECK_REFUSES(eb_event_join_with(broker, S("t"), S("g"), S("n"), &rules, &out), "jitter");
 
-    eb_event_service_options options = {.size = sizeof options, .prefetch = WIDE + 1};
+    eb_event_service_options options = {.size = sizeof options, .jitter = -2};
+    CHECK_REFUSES(eb_event_service(broker, S("t"), S("g"), &options, &out), "jitter");
+    options = (eb_event_service_options){.size = sizeof options, .prefetch = WIDE + 1};
     CHECK_REFUSES(eb_event_service(broker, S("t"), S("g"), &options, &out), "prefetch");
     options.size = offsetof(eb_event_service_options, prefetch);
     CHECK(eb_event_service(broker, S("t"), S("g"), &options, &out) > 0);

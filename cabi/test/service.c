@@ -29,8 +29,9 @@ static uint64_t busy_service_with(uint64_t broker, const eb_event_service_option
 static uint64_t busy_service(uint64_t broker) { return busy_service_with(broker, NULL); }
 
 static void test_defaults_and_entries(void) {
+    const eb_event_service_options options = {.size = sizeof options, .max_attempts = 3, .jitter = EB_OFF};
     const uint64_t broker = broker_with_topic(4, 1);
-    const uint64_t service = busy_service(broker);
+    const uint64_t service = busy_service_with(broker, &options);
     static char error[5000];
     memset(error, '\n', sizeof error);
     CHECK_EQ(eb_event_service_fail(service, EB_EVENT_IN_HANDLER, 1, S("no\n\xff"), &entry), EB_EVENT_COUNTED_FIRST);
@@ -94,7 +95,7 @@ static void test_wrong_calls_change_nothing(void) {
     CHECK_REFUSES(eb_event_service_fail(service, 4, 1, S(""), NULL), "source");
     CHECK_REFUSES(eb_event_service_next_callback(service, 0, 0, &out), "service");
     CHECK_REFUSES(eb_event_service_supervise(service, 0, &record.header.delivery, NULL), "service");
-    CHECK_REFUSES(eb_event_service_wait(service, 0, 6, 0, 0, 0, NULL), "until");
+    CHECK_REFUSES(eb_event_service_wait(service, 0, 7, 0, 0, 0, NULL), "until");
     CHECK_REFUSES(eb_event_service_waiter(service, 0, EB_EVENT_UNTIL_STOPPED, -2, 0, 0, &out), "timeout");
     CHECK_EQ(eb_event_service_running(service), 1);
     CHECK_EQ(eb_event_service_settle(service, 1, EB_EVENT_ACK, 0, NULL, 0, NULL), 1);
@@ -155,12 +156,40 @@ static void test_a_drain_of_a_failed_service(void) {
     CHECK_EQ(eb_event_close(broker), EB_OK);
 }
 
-static void test_jitter(void) {
-    const eb_event_service_options options = {.size = sizeof options, .backoff_ms = 1000, .jitter = 1};
+static void test_jitter(int64_t jitter, const char *backoff) {
+    const eb_event_service_options options = {.size = sizeof options, .backoff_ms = 1000, .jitter = jitter};
     const uint64_t broker = broker_with_topic(4, 1);
     const uint64_t service = busy_service_with(broker, &options);
     CHECK_EQ(eb_event_service_fail(service, EB_EVENT_IN_HANDLER, 1, NULL, 0, &entry), EB_EVENT_COUNTED_FIRST);
-    CHECK(strstr(entry.text, " backoff=691ms ") != NULL);
+    CHECK(strstr(entry.text, backoff) != NULL);
+    CHECK_EQ(eb_event_service_close(service), EB_OK);
+    CHECK_EQ(eb_event_close(broker), EB_OK);
+}
+
+/* The arguments are validated before the join. A failure of several records is settled at once, in spite of the flag.
+ */
+static void test_a_service_over_batches(void) {
+    const eb_event_service_options options = {.size = sizeof options, .backoff_ms = 1, .flags = EB_EVENT_ON_ERROR};
+    const uint64_t broker = broker_with_topic(4, 2);
+    uint64_t service = 0;
+    int64_t batch = 0;
+    CHECK(eb_event_service(broker, S("t"), S("g"), &options, &service) > 0);
+    CHECK_REFUSES(eb_event_service_next_batch(service, 0, 0, 1025, 0, -1, 0, &batch, NULL), "size");
+    CHECK_EQ(eb_event_service_next_batch(service, 0, 0, 1024, 0, -1, 0, &batch, NULL), EB_EVENT_END);
+    CHECK_REFUSES(eb_event_is_paused(broker, S("t"), S("g")), "group");
+    CHECK_EQ(eb_event_service_join(service, NULL), EB_OK);
+    CHECK_EQ(eb_event_publish(broker, S("t"), 0, S("a")), 0);
+    CHECK_EQ(eb_event_publish(broker, S("t"), 1, S("b")), 0);
+    CHECK_EQ(eb_event_service_next_batch(service, 0, 0, 1024, 0, -1, -1, &batch, NULL), EB_EVENT_RECORD);
+    CHECK_EQ(eb_event_service_fail(service, EB_EVENT_IN_HANDLER, batch, S("no"), &entry),
+             EB_EVENT_COUNTED_FIRST | EB_EVENT_SHARED);
+    CHECK_EQ(entry.level, EB_LOG_WARNING);
+    for (int i = 0; i < 2; i++) {
+        CHECK_EQ(eb_event_service_next_batch(service, 0, batch, 1024, 0, -1, -1, &batch, NULL), EB_EVENT_RECORD);
+        CHECK_EQ(eb_event_service_batch(service, batch, &record, sizeof record), 1);
+    }
+    CHECK_EQ(eb_event_service_next_batch(service, 0, batch, 1024, 0, -1, 0, &batch, NULL), EB_EVENT_AGAIN);
+    CHECK_EQ(eb_event_wait_idle(broker, S("t"), S("g"), 0), EB_OK);
     CHECK_EQ(eb_event_service_close(service), EB_OK);
     CHECK_EQ(eb_event_close(broker), EB_OK);
 }
@@ -257,7 +286,10 @@ int main(int count, char **arguments) {
     test_closing_the_service_ends_its_waits();
     test_a_batch_outlasts_slices_and_small_buffers();
     test_a_drain_of_a_failed_service();
-    test_jitter();
+    test_a_service_over_batches();
+    test_jitter(0, " backoff=691ms ");
+    test_jitter(EB_ON, " backoff=691ms ");
+    test_jitter(EB_OFF, " backoff=1s ");
     test_a_reason();
     test_a_supervisor_gets_the_overdue_delivery();
     test_a_time_limit_without_a_supervisor();
