@@ -140,6 +140,7 @@ class ApiTest {
                 new long[0],
                 new byte[0],
                 (Service.HandlerWithResult) _ -> null,
+                (Service.BatchHandlerWithResult) _ -> null,
                 (PubSub.Subscriber) (_, _) -> true)) {
             if (type.isInstance(value)) {
                 return value;

@@ -28,7 +28,7 @@ class HistoryTest {
 
     @Test
     void aStartIncludesTheRecordOfItsTime() {
-        Instant time = Instant.parse("2030-01-01T00:00:00.0019Z");
+        Instant time = Instant.parse("2020-01-01T00:00:00.0019Z");
         broker.send("t", "a", new SendOptions().time(time.minusMillis(1)));
         broker.send("t", "b", new SendOptions().time(time));
         assertTrue(broker.createGroupAt("t", "g", time));
