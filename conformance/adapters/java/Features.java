@@ -88,7 +88,8 @@ final class Features {
             "extra_attempts",
             "unjoined_warning",
             "return_log",
-            "late_attempts");
+            "late_attempts",
+            "results");
 
     private Features() {}
 }
