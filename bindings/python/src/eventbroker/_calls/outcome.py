@@ -66,7 +66,7 @@ class Outcome:
     def __init__(self, result: object, record: object) -> None:
         """Examine the result. Without a record, only work can fail, and no value does."""
         self.work: list[Any] = []
-        self._record = record
+        self._record: Any = record  # a HeldRecord or a Batch
         self._failure: BaseException | None = None
         self._seen: dict[int, object] = {}  # by id; an awaited pool or client returns itself
         self._results: deque[object] = deque([result])  # of the handler, or of its work
@@ -102,7 +102,7 @@ class Outcome:
 
     def raise_failure(self) -> None:
         """Raise the first failure, unless the user has settled the record, or found it revoked."""
-        if self._failure is None or hasattr(self._record, "_is_gone"):
+        if self._failure is None or (self._record is not None and self._record._is_settled()):
             return
         if isinstance(self._failure, Exception):
             raise self._failure

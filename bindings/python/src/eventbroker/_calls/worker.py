@@ -32,7 +32,7 @@ class Worker:
         self.ident = id(self)  # by which the library knows who holds a record (SV-14)
         self.has_ended = False
         self.delivery = 0  # of the record; 0 before the first one, or CALLBACK_THREAD
-        self.record: object = None  # the last HeldRecord that the handler got
+        self.record: Any = None  # the last HeldRecord or Batch that the handler got
         self.tasks: list[Task[Any]] = []  # at most one; pop is atomic, so it is cancelled once
 
     def cancel(self) -> None:

@@ -12,8 +12,6 @@ from typing import TYPE_CHECKING, Any
 from eventbroker._native.constants import EVENT_END
 from eventbroker._native.lazy import inspect
 
-from .held_record import HeldRecord
-
 if TYPE_CHECKING:
     from collections.abc import Callable, Coroutine
 
@@ -55,7 +53,7 @@ class AsyncWorker:
             taken = self._member.try_step(worker.ident, worker.delivery, -1)
         except BaseException:  # no failure of the handler; the thread repeats the call
             return False
-        if not isinstance(taken, HeldRecord):
+        if isinstance(taken, int):
             self.has_ended = taken == EVENT_END
             return False
         worker.record = taken

@@ -16,10 +16,10 @@ from eventbroker._calls.worker import ThreadWorker, current_worker
 from eventbroker._native import abi, log
 from eventbroker._native.constants import (
     EVENT_AGAIN,
+    EVENT_COUNTED,
     EVENT_COUNTED_FIRST,
     EVENT_CRASHED,
     EVENT_FAILED,
-    EVENT_IGNORED,
     EVENT_IN_HANDLER,
     EVENT_IN_WORKER,
     EVENT_UNTIL_DRAINED,
@@ -29,10 +29,10 @@ from eventbroker._native.constants import (
 )
 from eventbroker._native.error import ClosedError, ForkedError
 from eventbroker._native.ffi import check
-from eventbroker._native.system import monotonic
 from eventbroker._values.argument import Duration, check_handler, to_milliseconds
 from eventbroker._values.payload import Generic, Payload
 
+from .batches import list_records
 from .held_record import HeldRecord
 from .records import get_thread_number
 
@@ -42,9 +42,11 @@ if TYPE_CHECKING:
     from eventbroker._calls.worker import Worker
     from eventbroker._values.consumer_record import ConsumerRecord
 
+    from .batches import Batch
     from .member import Member
 
 RecordHandler: TypeAlias = "Callable[[HeldRecord[Payload]], object]"
+BatchHandler: TypeAlias = "Callable[[Batch[Payload]], object]"
 OnPartitions: TypeAlias = "Callable[[list[int]], object]"
 OnError: TypeAlias = "Callable[[HeldRecord[Payload], BaseException], object]"
 
@@ -57,7 +59,7 @@ class BaseService(Generic[Payload]):
     def __init__(
         self,
         member: Member,
-        handler: RecordHandler[Payload],
+        handler: RecordHandler[Payload] | BatchHandler[Payload],
         on_assigned: OnPartitions | None,
         on_revoked: OnPartitions | None,
         on_error: OnError[Payload] | None,
@@ -65,7 +67,7 @@ class BaseService(Generic[Payload]):
         """Check the functions."""
         self._member = member
         self._handle = member._handle  # the member owns it
-        self._handler = check_handler("handler", handler)
+        self._handler: Callable[[Any], object] = check_handler("handler", handler)
         given: dict[str, Any]
         given = {"on_assigned": on_assigned, "on_revoked": on_revoked, "on_error": on_error}
         self._callbacks = {n: check_handler(n, f) for n, f in given.items() if f is not None}
@@ -97,18 +99,14 @@ class BaseService(Generic[Payload]):
         waiter = c_uint64()
         limit = -1 if timeout is None else to_milliseconds("timeout", timeout, 0)
         arguments = (self._handle, get_thread_number(self._member), until, limit, *caller)
-        is_outer_drain = until == EVENT_UNTIL_DRAINED and caller[0] != self._handle
-        end = monotonic() + limit / 1000
         try:
             check(abi.event_service_waiter(*arguments, byref(waiter)))
             yield waiter.value
         finally:
             try:
-                if waiter.value and timeout is not None:  # also if the caller is gone
-                    if until == EVENT_UNTIL_STOPPED:
-                        late += self._take_late(waiter)
-                    elif is_outer_drain and monotonic() >= end and not self.running:
-                        self._cancel_running()
+                stops = until in (EVENT_UNTIL_STOPPED, EVENT_UNTIL_DRAINED)
+                if waiter.value and stops and timeout is not None:  # also if the caller is gone
+                    late += self._take_late(waiter)
             finally:
                 abi.event_waiter_close(waiter)
 
@@ -135,17 +133,10 @@ class BaseService(Generic[Payload]):
         self._late.update(record.delivery for record in late)
         held: dict[int, Any] = {}
         for worker in self._list_workers():
-            if (delivery := worker.delivery) in self._late:
-                held[delivery] = worker.record
+            if worker.delivery in self._late:
+                held.update((record._delivery, record) for record in list_records(worker.record))
                 worker.cancel()
         return [held.get(record.delivery) or HeldRecord(record, self._member) for record in late]
-
-    def _cancel_running(self) -> None:
-        """Cancel the handlers that have outlasted a drain. The library lists them only for stop."""
-        for worker in self._list_workers():
-            if (delivery := worker.delivery) > 0:
-                self._late.add(delivery)
-                worker.cancel()
 
     def _raise_failure(self, result: int) -> None:
         """Raise the exception for which the result of a waiter stands."""
@@ -168,7 +159,7 @@ class BaseService(Generic[Payload]):
         self._fail(EVENT_IN_WORKER, delivery, error)
 
     def _fail(self, source: int, delivery: int, error: BaseException) -> bool:
-        """Tell the library of a failure, and return whether it counts."""
+        """Tell the library of a failure, and return whether on_error must get it."""
         text = b"an exception without a text"
         with suppress(BaseException):
             text = describe_error(error)
@@ -176,9 +167,9 @@ class BaseService(Generic[Payload]):
                 text = make_reason(error, text)
         arguments = (source, delivery, text, len(text))
         result = self._member.call(abi.event_service_fail, *arguments, error=error)
-        if result == EVENT_COUNTED_FIRST:
+        if result & EVENT_COUNTED_FIRST:
             self._failure = error
-        return result != EVENT_IGNORED
+        return result in (EVENT_COUNTED, EVENT_COUNTED_FIRST)  # not the failure of several records
 
 
 def get_caller(until: int) -> tuple[int, int]:

@@ -1,4 +1,4 @@
-"""Batch: records that the body of a loop handles together."""
+"""Batch: records that a handler or the body of a loop handles together."""
 
 from __future__ import annotations
 
@@ -27,23 +27,23 @@ if TYPE_CHECKING:
 
 
 class Batch(Sequence[HeldRecord[Payload]], Generic[Payload]):
-    """The records that a loop over Records.batches is handling: a sequence of HeldRecord.
+    """The records that serve_batches or Records.batches gives you: a sequence of HeldRecord.
 
-    You can settle each record with its own methods. The loop settles the others together when
-    its body has finished. In a file or on a cluster, ack and retry may wait, so in asyncio, await
-    aack or aretry.
+    You can settle each record with its own methods. The service or the loop settles the others
+    together when your code has finished. In a file or on a cluster, ack and retry may wait, so in
+    asyncio, await aack or aretry.
     """
 
-    __slots__ = ("_member", "_number", "_records")
+    __slots__ = ("_delivery", "_member", "_records")
 
     def __init__(self, records: list[HeldRecord[Payload]], number: int, member: Member) -> None:
         """Hold a batch that the member has taken."""
         self._records = records
-        self._number = number
+        self._delivery = number  # the delivery of the first record, which stands for all
         self._member = member
 
     def ack(self) -> None:
-        """Acknowledge the records that are not settled yet, as the end of the body does."""
+        """Acknowledge the records that are not settled yet, as the end of your code does."""
         self._finish("ack", b"")
 
     def retry(self, reason: str = "") -> None:
@@ -77,7 +77,12 @@ class Batch(Sequence[HeldRecord[Payload]], Generic[Payload]):
 
     def _finish(self, outcome: str, reason: bytes) -> None:
         settlement = (OUTCOME_NAMES.index(outcome), reason, len(reason))
-        self._member.call(abi.event_service_finish, self._number, *settlement)
+        self._member.call(abi.event_service_finish, self._delivery, *settlement)
+        for record in self._records:
+            record._is_gone = True
+
+    def _is_settled(self) -> bool:
+        return all(record._is_settled() for record in self._records)
 
     def _may_wait(self) -> bool:
         return bool(self._member._connected)
@@ -89,7 +94,7 @@ class BatchTaker:
     def __init__(self, member: Member, size: int, wait: Duration) -> None:
         """Convert the arguments of Records.batches."""
         self._member = member
-        self._limits = (check_int("size", size), to_milliseconds("wait", wait, 0))
+        self._step = partial(take_batch, member, encode_limits(size, wait))
 
     def take(self, thread: int, last: int, timeout: float | None) -> Batch[Any] | None:
         """Finish the batch last, and wait for another. Return None if the loop is over."""
@@ -101,48 +106,54 @@ class BatchTaker:
 
     async def atake(self, thread: int, last: int, timeout: float | None) -> Batch[Any] | None:
         """Do the same as take for asyncio."""
+        member = self._member
         end = to_deadline(timeout)
         while True:
             step = partial(self._step, thread, last, milliseconds_until(end), 0)
-            taken = await arun(step, self._release) if self._member._connected else step()
+            taken = await arun(step, member._release) if member._connected else step()
             if taken != EVENT_AGAIN:  # await nothing now: a cancelled task would lose the batch
                 return None if isinstance(taken, int) else taken
-            await self._member.await_record(self._member.limit_sleep(end))
+            await member.await_record(member.limit_sleep(end))
 
-    def _step(self, thread: int, last: int, timeout: int, wait: int) -> Batch[Any] | int:
-        """Return the batch or the status of eb_event_service_next_batch.
 
-        An exception gives the batch back.
-        """
-        member = self._member
-        number = c_int64()
-        if member._connected:
-            thread = thread or threading.get_ident()  # 0 could mean an executor thread
-            if needs_executor(member._handle):
-                return run(partial(self._step, thread, last, timeout, wait), self._release)
-        arguments = (thread, last, *self._limits, timeout, wait, byref(number))
-        try:
-            if (status := member.call(abi.event_service_next_batch, *arguments)) != EVENT_RECORD:
-                return status
-            return self._read(number.value)
-        except BaseException:
-            member.finish(number.value, "release")
-            raise
+def encode_limits(size: int, wait: Duration) -> tuple[int, int]:
+    """Return the arguments size and wait_ms of the library."""
+    return check_int("size", size), to_milliseconds("wait", wait, 0)
 
-    def _read(self, number: int) -> Batch[Any] | int:
-        """Return the batch with this number, or a status if it was taken away meanwhile."""
-        member = self._member
-        reading = (read_consumer_records, member._name, member._binary)
-        try:
-            found = call_with_buffer(abi.event_service_batch, (member._handle, number), *reading)
-        except ClosedError:
-            return EVENT_END
-        if not found:
-            member.finish(number, "release")
-            return EVENT_AGAIN
-        return Batch([HeldRecord(record, member) for record in found], number, member)
 
-    def _release(self, taken: Batch[Any] | int) -> None:
-        """Give back the batch of a call whose caller is gone."""
-        if not isinstance(taken, int):
-            self._member.finish(taken._number, "release")
+def take_batch(
+    member: Member, limits: tuple[int, int], thread: int, last: int, timeout: int, wait: int
+) -> Batch[Any] | int:
+    """Return the batch or the status of eb_event_service_next_batch. An exception gives it back."""
+    number = c_int64()
+    if member._connected:
+        thread = thread or threading.get_ident()  # 0 could mean an executor thread
+        if needs_executor(member._handle):
+            take = partial(take_batch, member, limits, thread, last, timeout, wait)
+            return run(take, member._release)
+    arguments = (thread, last, *limits, timeout, wait, byref(number))
+    try:
+        if (status := member.call(abi.event_service_next_batch, *arguments)) != EVENT_RECORD:
+            return status
+        return _read_batch(member, number.value)
+    except BaseException:
+        member.finish(number.value, "release")
+        raise
+
+
+def _read_batch(member: Member, number: int) -> Batch[Any] | int:
+    """Return the batch with this number, or a status if it was taken away meanwhile."""
+    reading = (read_consumer_records, member._name, member._binary)
+    try:
+        found = call_with_buffer(abi.event_service_batch, (member._handle, number), *reading)
+    except ClosedError:
+        return EVENT_END
+    if not found:
+        member.finish(number, "release")
+        return EVENT_AGAIN
+    return Batch([HeldRecord(record, member) for record in found], number, member)
+
+
+def list_records(held: Any) -> Sequence[HeldRecord[Any]]:
+    """Return the records in the argument of a handler, which is a HeldRecord or a Batch."""
+    return held if isinstance(held, Batch) else [held] if held else []

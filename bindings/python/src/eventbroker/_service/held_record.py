@@ -236,6 +236,10 @@ class HeldRecord(Held, Generic[Payload]):
 
     _asettle = awaitable(_settle)
 
+    def _is_settled(self) -> bool:
+        """Return whether the user has settled the record, or found it revoked."""
+        return hasattr(self, "_is_gone")
+
     def _may_wait(self) -> bool:
         return bool(self._member._connected)
 

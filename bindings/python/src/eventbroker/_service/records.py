@@ -77,10 +77,11 @@ class Records(Generic[Payload]):
         A batch has at most one record of each key, or of each partition if that is the group's
         order. The end of the body, `break`, an exception and handler_timeout do to its unsettled
         records what they do to a single record. But if a batch of several records fails, none
-        becomes a dead letter: each comes again in a batch of its own.
+        becomes a dead letter: each comes again in a batch of its own. For a handler in place of a
+        loop, see EventBroker.serve_batches.
 
         Args:
-            size: the maximum number of records, from 1 through 64.
+            size: the maximum number of records, from 1 through 1,024.
             wait: how long a batch may wait for more records after its first, in seconds or as a
                 timedelta, up to a day. The timeout of consume also ends this wait.
 
@@ -289,7 +290,7 @@ class _BatchLoop(_Loop):
         slot.done = slot.held  # first, because Ctrl-C may interrupt the rest
         if (batch := self._taker.take(slot.thread, slot.done, self._timeout)) is None:
             raise StopIteration
-        slot.held = batch._number
+        slot.held = batch._delivery
         return batch
 
     async def __anext__(self) -> Batch[Any]:
@@ -301,7 +302,7 @@ class _BatchLoop(_Loop):
             await slot.member.yield_to_loop(slot.done)
         if (batch := await self._taker.atake(thread, slot.done, self._timeout)) is None:
             raise StopAsyncIteration
-        slot.held = batch._number
+        slot.held = batch._delivery
         return batch
 
 
@@ -336,7 +337,7 @@ def get_thread_number(member: Member) -> int:
 def _get_holder(member: Member) -> int:
     """Return the number of the caller's worker, task or greenlet, or 0 if its thread counts."""
     group = (member._name, member._group)
-    if (worker := current_worker()) and isinstance(worker.record, HeldRecord):
+    if (worker := current_worker()) and worker.record is not None:
         owner = worker.record._member
         if (owner._name, owner._group) == group:  # in other groups, its tasks are distinct
             return worker.ident
