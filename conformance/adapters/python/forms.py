@@ -10,6 +10,7 @@ import sys
 import threading
 import time
 from collections.abc import Callable, Coroutine
+from concurrent.futures import Future
 from typing import Any, TypeVar
 
 T = TypeVar("T")
@@ -51,6 +52,11 @@ async def sleep(seconds: float) -> None:
 def new_event() -> threading.Event | asyncio.Event:
     """Return an event; pass its `wait()` to `result_of`."""
     return asyncio.Event() if ASYNC else threading.Event()
+
+
+def new_future() -> Future[Any] | asyncio.Future[Any]:
+    """Return a future that the caller ends."""
+    return asyncio.Future() if ASYNC else Future()
 
 
 def start(coroutine: Coroutine[Any, Any, Any]) -> Callable[[], bool]:

@@ -5,6 +5,7 @@ import re
 import threading
 import time
 from collections import defaultdict
+from concurrent.futures import Future
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
@@ -89,8 +90,22 @@ class Steps:
         options = to_options(given)
         for key in options.keys() & {"on_assigned", "on_revoked", "on_error"}:
             options[key] = forms.as_handler(partial(self._call_back, key, options[key]))
-        handler = forms.as_handler(self._make_handler(name, rules))
-        self._case.services[name] = await self._invoke("serve", topic, group, handler, **options)
+        handle = self._make_handler(name, rules)
+
+        async def handle_batch(batch: Batch) -> Any:
+            for record in batch:
+                if (result := await handle(record, batch)) not in (None, True):
+                    return result
+            return None
+
+        call, handler = "serve", forms.as_handler(handle)
+        if "batches" in options:
+            if options.pop("prefetch", 0):
+                raise ValueError("prefetch: serve_batches has no such argument")
+            size, wait = options.pop("batches")
+            options |= {"size": size, "wait": to_duration(wait)}
+            call, handler = "serve_batches", forms.as_handler(handle_batch)
+        self._case.services[name] = await self._invoke(call, topic, group, handler, **options)
 
     async def consume(
         self, name: str, topic: str, group: str, rules: list[Rule], given: Any = ()
@@ -286,13 +301,41 @@ class Steps:
 
     async def _follow(self, rule: Rule, text: str) -> Any:
         """Make the steps of a rule, ignoring their errors, and return or raise what it says."""
+        if "future" in str(rule.get("ret")):
+            return self._start_futures(rule, text)
         for step in rule.get("do", ()):
             await attempt(self, step)
         if rule.get("ret") == "throw":
             raise RuleError(text)
         if rule.get("ret") == "throw_if_cancelled" and await self("cancelled"):
             raise asyncio.CancelledError
-        return rule.get("ret")
+        results = {"false": False, "full": -1, "other": 0, "error": RuleError(text)}
+        return results.get(rule.get("ret", ""), rule.get("ret"))
+
+    def _start_futures(self, rule: Rule, text: str) -> Any:
+        """Return what the rule says. Another thread or task makes its steps and ends the future."""
+        kind = rule["ret"]
+        first, last = forms.new_future(), forms.new_future()
+
+        async def work() -> None:
+            await self._follow({"do": rule.get("do", ())}, text)
+            if last.cancelled():  # by a time limit
+                return
+            if kind == "cancelled_future":
+                last.cancel()
+            elif kind == "failed_future":
+                last.set_exception(RuleError(text))
+            else:
+                last.set_result(False if kind == "false_future" else None)
+
+        if isinstance(last, Future) and kind != "cancelled_future":
+            last.set_running_or_notify_cancel()  # as a pool does, so that it can always end
+        if kind == "failed_futures":
+            first.set_exception(RuleError(text))
+        else:
+            first.set_result(None)
+        self._case.started.append(forms.start(work()))
+        return [first, last] if kind.endswith("futures") else last
 
 
 def has_workers() -> bool:

@@ -12,6 +12,7 @@ from contextvars import ContextVar
 from functools import partial
 from queue import Empty, SimpleQueue
 from typing import TYPE_CHECKING, Any, TypeAlias, TypeVar
+from weakref import ref
 
 from eventbroker._native.error import report
 from eventbroker._native.greenlets import require_threads
@@ -29,6 +30,9 @@ Follow: TypeAlias = "Callable[[], Awaitable[Any] | None]"
 
 inside: ContextVar[bool] = ContextVar("inside", default=False)
 """Whether the caller is a coroutine that run is running, or was started by one."""
+
+calling: ContextVar[ref[_Call] | None] = ContextVar("calling", default=None)
+"""The call of run for which the caller works."""
 
 
 class _LoopThread(Thread):
@@ -75,7 +79,7 @@ def _get_loop() -> asyncio.AbstractEventLoop:
     """
     global _thread  # noqa: PLW0603 - there is only one
     require_threads("async handlers need a thread", "use handlers that are not async")
-    if threading.current_thread() is _thread:
+    if is_loop_thread():
         raise RuntimeError("drain cannot call an async handler from inside another async handler")
     with _lock:
         if _thread is None:
@@ -83,6 +87,17 @@ def _get_loop() -> asyncio.AbstractEventLoop:
             thread.start()
             _thread = thread
         return _thread.loop
+
+
+def is_loop_thread() -> bool:
+    """Return whether a wait of the caller would block the event loop."""
+    return _thread is not None and threading.get_ident() == _thread.ident
+
+
+def post_to_waiting_thread(work: Callable[[], object]) -> None:
+    """Let the thread that waits in run for the caller do the work, if there is such a thread."""
+    if (reference := calling.get()) and (call := reference()):
+        call.inbox.put(work)
 
 
 def end(timeout: float) -> None:
@@ -129,18 +144,21 @@ class _Call:
         self._admit = admit
         self._follow = follow
         self.tasks: list[asyncio.Task[Any]] = []  # the last one
-        self._ended: SimpleQueue[None] = SimpleQueue()
+        self.inbox: SimpleQueue[Callable[[], object] | None] = SimpleQueue()  # None is the end
 
     def wait(self) -> None:
         """Wait until the work has ended. Ctrl-C ends the wait."""
         while True:
             try:
-                return self._ended.get(timeout=system.LOCK_SLICE)
-            except Empty:  # noqa: PERF203 - once in a slice
-                pass
+                work = self.inbox.get(timeout=system.LOCK_SLICE)
+            except Empty:
+                continue
+            if work is None:
+                return
+            work()
 
     def start(self, work: Awaitable[Any]) -> None:
-        self.tasks[:] = [asyncio.create_task(_protect(work, self._admit))]
+        self.tasks[:] = [asyncio.create_task(_protect(work, self._admit, self))]
         self.tasks[0].add_done_callback(partial(self._continue_after, work))
 
     def cancel(self, work: Awaitable[Any]) -> None:
@@ -149,7 +167,7 @@ class _Call:
             _discard(work)
         elif self.tasks[0].cancel():
             return
-        self._ended.put(None)  # the exception may have come after the first get
+        self.inbox.put(None)  # the exception may have come after the first get
 
     def _continue_after(self, work: Awaitable[Any], task: asyncio.Task[Any]) -> None:
         if task.cancelled():  # perhaps before its first step
@@ -157,7 +175,7 @@ class _Call:
         if self._follow and _has_returned_none(task) and (more := self._follow()) is not None:
             self.start(more)
         else:
-            self._ended.put(None)
+            self.inbox.put(None)
 
 
 def _has_returned_none(task: asyncio.Task[Any]) -> bool:
@@ -174,7 +192,7 @@ def _discard(awaitable: Awaitable[object]) -> None:
 
 
 async def _protect(
-    awaitable: Awaitable[_T], admit: Admit | None
+    awaitable: Awaitable[_T], admit: Admit | None, call: _Call
 ) -> tuple[_T | None, BaseException | None]:
     """Return the result and no exception, or an exception that would end the event loop."""
     if admit and (task := asyncio.current_task()) and not admit(task):
@@ -182,6 +200,7 @@ async def _protect(
             awaitable.cancel()
         raise asyncio.CancelledError
     inside.set(True)
+    calling.set(ref(call))  # weak, because the call refers to this task
     try:
         return await awaitable, None
     except (SystemExit, KeyboardInterrupt) as error:

@@ -14,6 +14,7 @@ from .thread import Thread
 if TYPE_CHECKING:
     from asyncio import Task
     from collections.abc import Callable
+    from weakref import ref
 
 threads: dict[threading.Thread, ThreadWorker] = {}  # until they end
 exiting = threading.Event()  # set when the exit of the interpreter begins to stop the threads
@@ -21,6 +22,9 @@ exiting = threading.Event()  # set when the exit of the interpreter begins to st
 current: ContextVar[tuple[Worker, int | None] | None] = ContextVar("worker", default=None)
 """The worker that has called this code, and for a task also the delivery. Tasks and threads that a
 handler starts inherit it."""
+
+loops: ContextVar[tuple[ref[Any], ...]] = ContextVar("loops", default=())
+"""The slots of this task's loops over consume. Tasks that their bodies start inherit them."""
 
 
 class Worker:
@@ -94,7 +98,9 @@ def copy_for_thread(context: Context | None = None, worker: ThreadWorker | None 
 
 
 def _belongs_to_thread(variable: ContextVar[Any], value: object) -> bool:
-    """Return whether the variable names the running event loop or holds a decimal context."""
-    if variable is coroutines.inside or variable.name == "current_async_library_cvar":  # sniffio
+    """Return whether the variable describes the running task or holds a decimal context."""
+    if variable in (coroutines.inside, coroutines.calling, loops):
+        return True
+    if variable.name == "current_async_library_cvar":  # sniffio
         return True
     return isinstance(value, getattr(sys.modules.get("decimal"), "Context", ()))

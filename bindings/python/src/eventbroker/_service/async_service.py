@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any, NoReturn
 from eventbroker._calls.poller import Poller
 from eventbroker._calls.shield import shield_after
 from eventbroker._native.constants import (
+    EVENT_UNTIL_CLOSED,
     EVENT_UNTIL_DRAINED,
     EVENT_UNTIL_ENDED,
     EVENT_UNTIL_IDLE,
@@ -30,12 +31,12 @@ if TYPE_CHECKING:
 
 
 class AsyncService(TaskService[Payload]):
-    """Tasks that call a handler with the records of a topic, returned by EventBroker.aserve.
+    """Tasks that call a handler with the records of a topic, from aserve or aserve_batches.
 
     Pass it to eventbroker.arun, start it with `async with`, or await it. It runs until you stop
-    it, or close the broker. The end of the `async with` stops it, when all running handlers have
-    finished. If that block is cancelled, so are the handlers; their records are released, and no
-    failed attempt counts.
+    it, or close the broker. The end of the `async with` calls aclose, or stop if an exception
+    leaves the block. If that block is cancelled, so are the handlers; their records are released,
+    and no failed attempt counts.
 
     >>> import asyncio
     >>> from eventbroker import EventBroker
@@ -44,9 +45,8 @@ class AsyncService(TaskService[Payload]):
     >>> async def main():
     ...     async with await EventBroker.aat("memory:") as broker:
     ...         await broker.acreate("orders")
-    ...         async with broker.aserve("orders", "billing", bill) as service:
+    ...         async with broker.aserve("orders", "billing", bill):
     ...             await broker.asend("orders", "a")
-    ...             await service.wait_idle()
     >>> asyncio.run(main())
     a
     """
@@ -84,8 +84,8 @@ class AsyncService(TaskService[Payload]):
             raise
 
     async def aclose(self) -> None:
-        """Stop without a time limit."""
-        await self.stop()
+        """Finish the work that would otherwise be lost, and then stop. See Service.close."""
+        await self._wait(EVENT_UNTIL_CLOSED, None)
 
     async def wait(self, timeout: Duration | None = None) -> None:
         """Wait until the service has ended, and its handlers have finished. See Service.wait."""
@@ -117,7 +117,7 @@ class AsyncService(TaskService[Payload]):
             return
         if kind is not None and not issubclass(kind, Exception):
             self._abort()
-        stop = asyncio.create_task(self.stop())
+        stop = asyncio.create_task(self.aclose() if kind is None else self.stop())
         cancelled = None
         while not stop.done():  # like a TaskGroup, because the handlers may use the caller's pools
             try:
@@ -144,7 +144,7 @@ class AsyncService(TaskService[Payload]):
             warnings.warn(text, RuntimeWarning, stacklevel=2)
 
     async def _wait(self, until: int, timeout: Duration | None) -> list[HeldRecord[Payload]]:
-        is_end = until in (EVENT_UNTIL_STOPPED, EVENT_UNTIL_ENDED)
+        is_end = until in (EVENT_UNTIL_STOPPED, EVENT_UNTIL_CLOSED, EVENT_UNTIL_ENDED)
         if is_end and self._supervisor is not None and self._loop.is_closed():
             self._shut_down()
         else:

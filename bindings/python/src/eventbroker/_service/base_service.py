@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager, nullcontext, suppress
 from contextvars import copy_context
 from ctypes import byref, c_uint64
 from math import inf
 from typing import TYPE_CHECKING, Any, TypeAlias
 
 from eventbroker._calls.buffer import call_with_buffer, read_consumer_records
+from eventbroker._calls.holder import closing_on_this_thread
 from eventbroker._calls.poller import Poller
 from eventbroker._calls.reason import make_reason
 from eventbroker._calls.result import describe_error
@@ -22,6 +23,7 @@ from eventbroker._native.constants import (
     EVENT_FAILED,
     EVENT_IN_HANDLER,
     EVENT_IN_WORKER,
+    EVENT_UNTIL_CLOSED,
     EVENT_UNTIL_DRAINED,
     EVENT_UNTIL_ENDED,
     EVENT_UNTIL_IDLE,
@@ -104,6 +106,8 @@ class BaseService(Generic[Payload]):
             yield waiter.value
         finally:
             try:
+                if until == EVENT_UNTIL_CLOSED:  # after Ctrl-C, the library would stop it later
+                    abi.event_service_stop(self._handle)
                 stops = until in (EVENT_UNTIL_STOPPED, EVENT_UNTIL_DRAINED)
                 if waiter.value and stops and timeout is not None:  # also if the caller is gone
                     late += self._take_late(waiter)
@@ -117,6 +121,7 @@ class BaseService(Generic[Payload]):
         late: list[HeldRecord[Payload]] = []
         poller = Poller.of_running_loop()
         with (
+            closing_on_this_thread() if until == EVENT_UNTIL_CLOSED else nullcontext(),
             suppress(*get_ignored_errors(until)),
             self._waiter(until, timeout, caller, late) as waiter,
         ):
@@ -176,8 +181,8 @@ def get_caller(until: int) -> tuple[int, int]:
     """Return caller and caller_delivery for eb_event_service_waiter."""
     if (worker := current_worker()) is None:
         return 0, 0
-    is_thread = isinstance(worker, ThreadWorker)
-    if worker.delivery == CALLBACK_THREAD and not (is_thread and until == EVENT_UNTIL_STOPPED):
+    stops = until in (EVENT_UNTIL_STOPPED, EVENT_UNTIL_CLOSED)
+    if worker.delivery == CALLBACK_THREAD and not (stops and isinstance(worker, ThreadWorker)):
         return worker.service, 0  # only a callback of serve waits for the handlers, in stop
     return worker.service, worker.delivery
 

@@ -6,14 +6,14 @@ import sys
 import threading
 from functools import partial
 from typing import TYPE_CHECKING, Any, TypeAlias
-from weakref import WeakKeyDictionary, WeakSet
+from weakref import WeakKeyDictionary, WeakSet, ref
 
 from eventbroker._calls.background_call import BackgroundCall, arun
 from eventbroker._calls.reason import make_reason
 from eventbroker._calls.result import describe_error
 from eventbroker._calls.shield import shield_after
 from eventbroker._calls.wait import this_thread
-from eventbroker._calls.worker import current_worker
+from eventbroker._calls.worker import current_worker, loops
 from eventbroker._native import abi
 from eventbroker._native.greenlets import find_greenlet_package
 from eventbroker._native.lazy import asyncio, current_loop
@@ -164,6 +164,8 @@ class Records(Generic[Payload]):
         task = _current_task()
         if task is None:
             _thread.blocking.add(slot)
+        else:
+            loops.set((*(outer for outer in loops.get() if outer()), ref(slot)))
         if self._entered_by != (task or threading.get_ident()):
             (_thread.slots if task is None else _slots_of(task)).add(slot)
             return slot, False

@@ -130,6 +130,18 @@ def is_from_signal(error: BaseException) -> bool:
     return False
 
 
+def is_in_signal_handler() -> bool:
+    """Return whether a signal handler, which gets the interrupted frame, has called this code."""
+    if not _is_main_thread():
+        return False
+    frame = sys._getframe()
+    while interrupted := frame.f_back:
+        if _has_argument(frame, interrupted):
+            return True
+        frame = interrupted
+    return False
+
+
 def _has_argument(frame: FrameType, wanted: object) -> bool:
     names, rest, _, variables = inspect.getargvalues(frame)
     arguments = [variables.get(name) for name in names]
