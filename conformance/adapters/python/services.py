@@ -93,8 +93,9 @@ class Steps:
         handle = self._make_handler(name, rules)
 
         async def handle_batch(batch: Batch) -> Any:
+            steps = Steps(self._case, batch=batch)  # for all records, as is a cancellation
             for record in batch:
-                if (result := await handle(record, batch)) not in (None, True):
+                if (result := await handle(record, steps)) not in (None, True):
                     return result
             return None
 
@@ -123,7 +124,7 @@ class Steps:
                 async for item in forms.adapt(items):
                     batch = item if isinstance(item, Batch) else None
                     for record in batch or [item]:
-                        if await body(record, batch) == "break":
+                        if await body(record, Steps(self._case, batch=batch)) == "break":
                             return None
         except RuleError as error:
             return str(error)
@@ -279,7 +280,7 @@ class Steps:
         case = self._case
         left = [rule.get("times", float("inf")) for rule in rules]
 
-        async def handle(record: HeldRecord, batch: Batch | None = None) -> Any:
+        async def handle(record: HeldRecord, steps: Steps | None = None) -> Any:
             value = payload.read(record)
             chosen = {}
             with case.lock:
@@ -289,9 +290,9 @@ class Steps:
                         left[i] -= 1
                         chosen = rule
                         break
-            return await Steps(case, record, batch=batch)._follow(
-                chosen, f"{value}#{record.attempt}"
-            )
+            steps = steps or Steps(case)
+            steps._record = record
+            return await steps._follow(chosen, f"{value}#{record.attempt}")
 
         return handle
 

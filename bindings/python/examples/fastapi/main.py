@@ -37,7 +37,6 @@ async def lifespan(app: FastAPI) -> AsyncIterator[None]:
         async with service as billing:
             app.state.billing = billing
             yield  # the server takes the signals, so there is no arun
-            # With several services, stop all at once: await asyncio.gather(a.stop(), b.stop())
 
 
 app = FastAPI(lifespan=lifespan)

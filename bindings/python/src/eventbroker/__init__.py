@@ -4,10 +4,12 @@
 >>> with EventBroker.at("memory:") as broker:  # or "orders.db", or "nats://HOST/NAME"
 ...     broker.create("orders", groups=["billing"])
 ...     position = broker.send("orders", json={"item": "book"}, key="ada")
-...     with broker.serve("orders", "billing", lambda record: print(record.json())) as billing:
-...         billing.wait_idle()  # in a test; a worker calls eventbroker.run(billing)
+...     billing = broker.serve("orders", "billing", lambda record: print(record.json()))
 True
 {'item': 'book'}
+
+In memory, the end of the `with` lets the handlers finish the records. A worker that goes on until
+Ctrl-C or SIGTERM calls eventbroker.run(billing).
 
 The everyday calls; help(EventBroker.send) and so on describe them:
 
@@ -15,7 +17,8 @@ The everyday calls; help(EventBroker.send) and so on describe them:
     broker.create       declares a topic with its groups
     broker.send         sends a record, now or later; send_many sends several at once
     broker.cancel       withdraws a record that is not due yet
-    broker.serve        calls your handler with each record, and retries it after an exception
+    broker.serve        calls your handler with each record, and retries it after an exception;
+                        serve_batches calls it with several records at once
     broker.consume      does the same for the body of your own loop
     eventbroker.run     waits for Ctrl-C or SIGTERM, and then stops the services cleanly
     broker.retain       keeps the settled records of a topic as a history
@@ -24,7 +27,7 @@ The everyday calls; help(EventBroker.send) and so on describe them:
     broker.problems     returns what is wrong, for a health check
     broker.failures     returns the dead letters with their reasons; redeliver sends them again
     broker.backup       writes a copy to a file
-    broker.close        closes the broker, as the end of `with` does
+    broker.close        finishes the work and closes the broker, as the end of `with` does
 
 For asyncio, put an a in front: aat, asend, aserve, arun. A duration is a timedelta or a number of
 seconds, and a time is a datetime or a number like time.time().
@@ -54,6 +57,7 @@ The accelerator:
 Ctrl-C interrupts a waiting call within 100 ms, with these effects:
     - send and send_many may have published their record or their whole batch.
     - run and `with broker.serve(...)` wait for running handlers. If one hangs, press Ctrl-C again.
+    - close no longer waits for the handlers, but still stops the service or closes the broker.
     - next releases its records, unless Ctrl-C comes just as it returns.
     - After poll, records that you did not get may stay in flight. Call leave and join to get them.
     - A call that waits for a busy file has no effect. But a settlement or a leave is done later.
@@ -65,7 +69,7 @@ Other signals:
     With your own signal.set_wakeup_fd, or on Windows, it wakes every 0.1 s.
 
 The end of the program:
-    Stop your services first. After your atexit functions, handlers get only one second. Python
+    Close your brokers first. After your atexit functions, handlers get only one second. Python
     ends its thread pools even earlier, so asyncio.to_thread and executors then fail in a handler.
 
 Windows:

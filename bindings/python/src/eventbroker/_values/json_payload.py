@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from functools import cache
 from typing import TYPE_CHECKING, Any
 
@@ -66,8 +67,24 @@ def _get_key_finder() -> Callable[[str], object]:
 
 @cache
 def _get_encoder() -> Callable[[object], str]:
-    """Return a shared encoder, because json.dumps with options makes one for each call."""
-    return json.JSONEncoder(ensure_ascii=False, allow_nan=False, separators=(",", ":")).encode
+    """Return the function that encodes a value.
+
+    JSONEncoder.encode spends a third of its time on preparing the encoder that is written in C. So
+    this calls that one directly, unless it is missing or differs, because it is not documented.
+    """
+    public = json.JSONEncoder(ensure_ascii=False, allow_nan=False, separators=(",", ":"))
+    internal: Any = json.encoder
+    # After default and the encoder of a str: indent, two separators, sort_keys, skipkeys, allow_nan
+    options = (public.default, internal.encode_basestring, None, ":", ",", False, False, False)
+
+    def encode_directly(value: object) -> str:
+        return "".join(internal.c_make_encoder({}, *options)(value, 0))
+
+    sample = {"b": [1.5, None], "a": "\u00e9"}
+    with suppress(TypeError, AttributeError):
+        if encode_directly(sample) == public.encode(sample):
+            return encode_directly
+    return public.encode
 
 
 def read_json(record: Any) -> Any:
