@@ -144,8 +144,8 @@ type Taken = base.Taken
 type Failure = base.Failure
 
 // An Order is a string that says which records a group handles one after the other. The call that creates the group
-// fixes it. For a broker from eventbroker.At, the zero value means the group's order, and [ByKey] for a new group.
-// For other brokers, it means [ByPartition].
+// fixes it. The zero value means the group's order. For a new group, it means [ByKey] in a broker from eventbroker.At,
+// and [ByPartition] in other brokers.
 type Order = base.Order
 
 // The orders. Their values are "partition" and "key".

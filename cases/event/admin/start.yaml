@@ -114,7 +114,7 @@ cases:
 
   - id: create-group-at-leaves-a-group-that-exists
     spec: [EX-47, EX-22]
-    why: a program may call it each time it begins, but only with the group's order
+    why: a program may call it each time it begins, but not with another order than the group's
     new: [2]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -126,7 +126,8 @@ cases:
       - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: a}]}
       - {call: [create_group_at, t, k, 0, key], returns: true}
       - {call: [create_group_at, t, k, 0, key], returns: false}
-      - {call: [create_group_at, t, k, 0], raises: invalid_argument}
+      - {call: [create_group_at, t, k, 0, partition], raises: invalid_argument}
+      - {call: [create_group_at, t, k, 0], returns: false}
 
   - id: seek-to-is-a-seek-in-every-partition
     spec: [EX-47, EX-09, EX-08]

@@ -4,17 +4,18 @@ system: event
 cases:
   - id: order-by-key-is-fixed-by-create-group
     spec: [EX-22, EX-18]
-    why: a missing or empty order is partition, so such a call must not enter the group
+    why: a missing or empty order is the group's order, but join must not enter the group
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
       - {call: [create_group, t, g, key], returns: true}
       - {call: [create_group, t, g, key], returns: false}
       - {call: [create_group, t, g, partition], raises: invalid_argument}
-      - {call: [create_group, t, g, ""], raises: invalid_argument}
-      - {call: [create_group, t, g], raises: invalid_argument}
+      - {call: [create_group, t, g, ""], returns: false}
+      - {call: [create_group, t, g], returns: false}
       - {call: [join, t, g, m], raises: invalid_argument}
-      - {call: [join_with, t, g, m, {max_attempts: 1}], raises: invalid_argument}
+      - {call: [join_with, t, g, m, {max_attempts: 1}], returns: []}
+      - {call: [leave, t, g, m], returns: true}
       - {call: [join_with, t, g, m, {order: partition}], raises: invalid_argument}
       - {call: [describe, t], returns: {partitions: [{earliest: 0, next: 0, retained: 0}], groups: [{name: g, members: [], partitions: [{owner: null, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}]}}
       - {call: [join_with, t, g, m, {order: key}], returns: []}

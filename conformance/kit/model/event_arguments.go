@@ -63,7 +63,7 @@ func (e *Event) validateNew(args []any, options map[string]any) error {
 // validate checks each argument, then that the topic exists (EB-03), and last
 // the partition, whose range depends on the topic.
 func (e *Event) validate(op string, args []any) (eventCall, error) {
-	c := eventCall{op: op, order: "partition"}
+	c := eventCall{op: op}
 	values, params, err := arguments(eventSystem, op, args)
 	if err != nil {
 		return c, err
@@ -106,7 +106,7 @@ func (e *Event) validateState(c eventCall, topic *EventTopic) error {
 		return sameOrder("order", c.order, topic.Groups[c.group])
 	case "join":
 		if group := topic.Groups[c.group]; group != nil && !slices.Contains(group.Members, c.member) {
-			return sameOrder("group", c.order, group)
+			return sameOrder("group", "partition", group)
 		}
 	case "create_group", "create_group_at":
 		return sameOrder("order", c.order, topic.Groups[c.group])
@@ -256,18 +256,18 @@ func (e *Event) validateWork(c *eventCall, name string, value any) (err error) {
 	return err
 }
 
-// validateOrder returns "partition" for an empty order (EX-22).
+// validateOrder also accepts the empty order, which stands for a missing order (EX-22).
 func validateOrder(value any) (string, error) {
 	order, err := text("order", value)
 	if err == nil && !slices.Contains(surface.GroupOrder.Values, any(order)) {
 		err = &InvalidArgument{"order", strconv.Quote(order) + " is unknown"}
 	}
-	return cmp.Or(order, "partition"), err
+	return order, err
 }
 
-// sameOrder refuses the argument if the group exists and has another order (EX-22).
+// sameOrder refuses a given order if the group exists and has another order (EX-22).
 func sameOrder(argument, order string, group *EventGroup) error {
-	if group != nil && group.Order() != order {
+	if group != nil && order != "" && group.Order() != order {
 		return &InvalidArgument{argument, fmt.Sprintf("the group is ordered by %s, not by %s", group.Order(), order)}
 	}
 	return nil

@@ -50,7 +50,6 @@ broker/event:
     Broker.StartSendManyWithin: {survivors: 2, why: "gap: its result, which the tests of file check"}
     StartAt: {survivors: 3, why: any time outside the range is refused}
     Sender.waitAtMost: {survivors: 3, why: the timer ends by itself; a limit of 0 or 1 ns ends at once}
-    explainOrder: {survivors: 1, why: only advice in the text of an error}
     Broker.joinWith: {survivors: 1, why: "gap: the order of a service that tries to join again after an error"}
     Broker.CreateWithOptionsAndWarning: {survivors: 1, why: "gap: the first of two warnings"}
     Broker.inSteps: {survivors: 1, why: "a single step has the same result"}
