@@ -187,3 +187,20 @@ func TestCallsWithoutAnEffectWriteNothing(t *testing.T) {
 	require.NoError(t, b.Close())
 	assert.True(t, bytes.Equal(before, must(os.ReadFile(path))))
 }
+
+func TestOpen_CreatesNoFileAtAMistypedPath(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for _, path := range []string{":memory:", "memory", "file:x", "x.db?a=1", " x", "None", "nats://127.0.0.1:1/x"} {
+		_, err := Open(path, Options{})
+		var wrong *broker.ArgumentError
+		require.ErrorAs(t, err, &wrong, path)
+		assert.Equal(t, "path", wrong.Argument)
+	}
+	files, err := os.ReadDir(".")
+	require.NoError(t, err)
+	assert.Empty(t, files)
+
+	b, err := Open("./None", Options{})
+	require.NoError(t, err)
+	assert.NoError(t, b.Close())
+}

@@ -1,7 +1,6 @@
 package natscluster
 
 import (
-	"log/slog"
 	"net/url"
 	"regexp"
 	"slices"
@@ -37,11 +36,10 @@ func parseURL(address string) (u *url.URL, valid bool) {
 		!strings.Contains(u.Path+u.RawQuery+u.Fragment, "@") // then the host is a part of the password
 }
 
-// checkIgnored fails if a path, query or fragment asks for security that the connection would lack.
-// It logs one warning for all other parts that nats.go ignores. Neither shows a value, which may be secret.
-func checkIgnored(addresses []*url.URL, o *nats.Options, logger *slog.Logger) error {
+// checkIgnored fails if nats.go would ignore a path, query or fragment, or if such a part asks for security that the
+// connection would lack. The error shows no value, which may be secret.
+func checkIgnored(addresses []*url.URL, o *nats.Options) (err error) {
 	encrypted := usesTLS(addresses, o)
-	var ignored []string
 	for _, u := range addresses {
 		for _, p := range partsOf(u, o) {
 			for _, setting := range p.settings {
@@ -57,15 +55,12 @@ func checkIgnored(addresses []*url.URL, o *nats.Options, logger *slog.Logger) er
 					return invalid("url", "%q in the %s would be ignored; %s", name, p.name, way)
 				}
 			}
-			if len(p.settings) > 0 && !p.sent {
-				ignored = append(ignored, p.name+" of "+u.Host)
+			if len(p.settings) > 0 && !p.sent && err == nil { // a later part may have better advice
+				err = invalid("url", "the %s after %s would be ignored; remove it", p.name, u.Host)
 			}
 		}
 	}
-	if len(ignored) > 0 {
-		logger.Warn("parts of the URL are ignored", "parts", strings.Join(ignored, ", "))
-	}
-	return nil
+	return err
 }
 
 // usesTLS reports whether nats.go insists on TLS, which then applies to all addresses.

@@ -65,7 +65,7 @@ func TestAddress_RefusesIgnoredSecurity(t *testing.T) {
 	}
 }
 
-func TestAddress_WarnsOnceOfOtherIgnoredParts(t *testing.T) {
+func TestAddress_RefusesOtherIgnoredParts(t *testing.T) {
 	files := func(o *nats.Options) error { // as Security.apply leaves them
 		o.Secure = true
 		o.RootCAsCB = func() (*x509.CertPool, error) { return nil, nil }
@@ -74,28 +74,29 @@ func TestAddress_WarnsOnceOfOtherIgnoredParts(t *testing.T) {
 		return nil
 	}
 	for _, c := range []struct {
-		url, parts string
-		options    []nats.Option
+		url, part string
+		options   []nats.Option
 	}{
-		{"u:secret@a/secret?secret#secret,b?x=secret", "path of a, query of a, fragment of a, query of b", nil},
-		{"a?tls=False&ssl=0&sslmode=disable&token=&tls_insecure=true&dir=/etc/ssl", "query of a", nil},
-		{"a/user", "path of a", nil},
-		{"a?tls=true,tls://b", "query of a", nil},
-		{"secret@a?token=secret", "query of a", nil},
-		{"a?token=secret", "query of a", []nats.Option{nats.Token("secret")}},
-		{"a?tls=true&ca=secret&cert=secret&creds=secret", "query of a", []nats.Option{files}},
-		{"a?ca=secret&key=secret", "query of a",
+		{"u:secret@a/secret?secret#secret,b?x=secret", "path after a", nil},
+		{"a,b#secret", "fragment after b", nil},
+		{"a?tls=False&ssl=0&sslmode=disable&token=&tls_insecure=true&dir=/etc/ssl", "query after a", nil},
+		{"a/user", "path after a", nil},
+		{"a?tls=true,tls://b", "query after a", nil},
+		{"secret@a?token=secret", "query after a", nil},
+		{"a?token=secret", "query after a", []nats.Option{nats.Token("secret")}},
+		{"a?tls=true&ca=secret&cert=secret&creds=secret", "query after a", []nats.Option{files}},
+		{"a?ca=secret&key=secret", "query after a",
 			[]nats.Option{nats.Secure(&tls.Config{RootCAs: x509.NewCertPool(), Certificates: []tls.Certificate{{}}})}},
-		{"ws://a/secret#secret", "path of a, fragment of a", []nats.Option{nats.ProxyPath("other")}},
+		{"ws://a/secret#secret", "path after a", []nats.Option{nats.ProxyPath("other")}},
 		{"nats://a/,tls://u:secret@b?", "", nil},
 		{"ws://a/secure?token=secret", "", nil}, // a proxy gets these parts
 	} {
 		logged, err := checkAddress(c.url, c.options...)
-		require.NoError(t, err, c.url)
-		if c.parts == "" {
-			assert.Empty(t, logged, c.url)
+		assert.Empty(t, logged, c.url)
+		if c.part == "" {
+			assert.NoError(t, err, c.url)
 		} else {
-			assert.Regexp(t, `^\S+ level=WARN msg="parts of the URL are ignored" parts="`+c.parts+`"\n$`, logged, c.url)
+			assert.EqualError(t, err, "invalid argument: url: the "+c.part+" would be ignored; remove it", c.url)
 		}
 	}
 }
@@ -113,8 +114,8 @@ func TestAddress_NeverConnectsWithoutTheTLSThatItAsksFor(t *testing.T) {
 	}
 	require.NoError(t, c.Servers[0].Monitor("varz", &seen))
 	assert.Equal(t, new(int), seen.Connections)
-	assertRefused(t, strings.Replace(c.URL(), "nats://", "tls://", 1)+"?tls=true", Security{}, "secure connection")
+	assertRefused(t, strings.Replace(c.URL(), "nats://", "tls://", 1), Security{}, "secure connection")
 
-	startReplica(t, c.URL()+"?tls=false, ", ReplicaOptions{})
-	assert.Zero(t, publish(t, connect(t, c.URL()+"?tls=false "+c.URL(), Security{}), "x"))
+	startReplica(t, c.URL()+", ", ReplicaOptions{})
+	assert.Zero(t, publish(t, connect(t, c.URL()+" "+c.URL(), Security{}), "x"))
 }

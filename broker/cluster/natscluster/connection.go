@@ -75,7 +75,7 @@ func newDialer(urls, name string, inbox subject, s Security, logger *slog.Logger
 	if err := s.apply(o); err != nil {
 		return nil, err
 	}
-	if err := checkIgnored(addresses, o, d.logger); err != nil {
+	if err := checkIgnored(addresses, o); err != nil {
 		return nil, err
 	}
 	o.InboxPrefix = inbox.of(name)

@@ -126,6 +126,8 @@ func Run(ctx context.Context, program string, arguments []string, out io.Writer)
 		return usagef("every argument must belong to an option, such as --name")
 	case *name == "":
 		return usagef("--name is required")
+	case flags.Changed("server") && *server == "":
+		return usagef("--server is empty; give a URL, or leave the option out")
 	case *create && (o.NoCreate || *status):
 		return usagef("--create excludes --no-create and --status")
 	case *listen != "" && (*create || *status):

@@ -23,6 +23,8 @@ func TestWrongArguments(t *testing.T) {
 		"nats://secret@host":                        "must belong to an option",
 		"-server=nats://secret@host":                "unknown shorthand flag",
 		"--name a --server ftp://secret@a":          "--server: must look like",
+		"--name a --server= --ca missing":           "--server is empty",
+		"--name a --server 127.0.0.1:1/secret":      "--server: the path after 127.0.0.1:1 would be ignored",
 		"--name a --create --no-create":             "--create excludes",
 		"--name a --listen 9464":                    "must look like HOST:PORT",
 		"--name a --listen nats://user:secret@host": "--listen: the value must look like",
