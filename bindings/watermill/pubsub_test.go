@@ -180,6 +180,22 @@ func TestClose_GivesBackAnUnreadMessageAtOnce(t *testing.T) {
 	assert.Empty(t, logged("keeps coming back"), "the worker must not take the message again")
 }
 
+func TestBrokerClose_WaitsOnlyForDeliveredMessages(t *testing.T) {
+	for isRead, want := range map[bool]time.Duration{true: 30 * time.Second, false: 0} {
+		inShop(t, func(s shop) {
+			s.publish("a1")
+			if isRead {
+				s.receive("a1")
+			}
+			synctest.Wait()
+			began := time.Now()
+			require.NoError(s, s.broker.Close())
+			assert.InDelta(s, want, time.Since(began), float64(100*time.Millisecond))
+			assert.Nil(s, <-s.messages)
+		})
+	}
+}
+
 func TestSubscribe_EndsWithItsTopicOrBroker(t *testing.T) {
 	for _, address := range []string{"memory:", filepath.Join(t.TempDir(), "broker.db")} {
 		s := newShop(t, address)
@@ -192,7 +208,8 @@ func TestSubscribe_EndsWithItsTopicOrBroker(t *testing.T) {
 
 		s = newShop(t, address)
 		s.publish("a1")
-		s.receive("a1")
+		m := s.receive("a1")
+		context.AfterFunc(m.Context(), func() { m.Ack() })
 		require.NoError(t, s.broker.Close())
 		assert.Nil(t, <-s.messages)
 		assert.NoError(t, s.subscriber.Close())

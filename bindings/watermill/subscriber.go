@@ -13,6 +13,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/holder"
 )
 
 // Each reply of Watermill's package requestreply has this metadata.
@@ -82,7 +83,9 @@ func (s *Subscriber) Subscribe(ctx context.Context, topic string) (<-chan *messa
 		return nil, err
 	}
 	ctx, cancel := context.WithCancel(ctx)
-	sub := &subscription{owner: s, ctx: ctx, serving: make(chan struct{}), out: make(chan *message.Message)}
+	sub := &subscription{
+		owner: s, ctx: ctx, end: cancel, serving: make(chan struct{}), out: make(chan *message.Message),
+	}
 	service, err := s.broker.Serve(topic, s.config.Group, sub.deliver, s.config.Serve)
 	if err != nil {
 		cancel()
@@ -134,14 +137,21 @@ type subscription struct {
 	owner      *Subscriber
 	service    *event.Service
 	serving    chan struct{} // closed when service is set, because a handler may begin before Serve returns
+	firstCall  sync.Once
 	firstReply sync.Once
 	ctx        context.Context // ends before out is closed
+	end        context.CancelFunc
 	out        chan *message.Message
 	sending    sync.RWMutex // guards the closing of out, because Stop may leave a handler running
 }
 
 // deliver is the service's handler. The context held ends if the service takes the record away.
 func (s *subscription) deliver(held context.Context, r *event.HeldRecord) error {
+	s.firstCall.Do(func() { // the broker's Close waits for this handler, whose message may never be read or acknowledged
+		for _, h := range holder.Find(holder.Of(held)) {
+			context.AfterFunc(h.Closing, s.end)
+		}
+	})
 	ctx, cancel := context.WithCancel(s.ctx)
 	defer cancel()
 	m := s.read(r)

@@ -30,6 +30,8 @@ func Of(ctx context.Context) Thread {
 type Hold struct {
 	// Stopping ends when a stop begins to wait for the handler.
 	Stopping context.Context
+	// Closing ends when the handler's service or broker begins to close. In memory, that is before the stop.
+	Closing context.Context
 	// GiveBack makes the handler's records come again. What the handler does afterwards costs no attempt.
 	GiveBack func()
 }

@@ -37,6 +37,9 @@ func (c Closing) IsEmpty() bool { return len(c.services) == 0 }
 // [Service.StopAndWait], and the services then stop. closer is the thread of the system that has begun the closing.
 func (c Closing) Wait(ctx context.Context, limited bool, closer Thread) {
 	ctx = remote.WithWaiting(ctx)
+	for _, s := range c.services {
+		s.state.signalClose()
+	}
 	c.finishWork(ctx, closer)
 	for _, s := range c.services {
 		s.StopBy(c.caller, limited)

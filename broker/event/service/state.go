@@ -18,6 +18,9 @@ type state struct {
 	signalLeft context.CancelFunc
 	mayLeave   chan struct{} // closed in the phase finished
 
+	open        context.Context // ends when a [Closing] begins
+	signalClose context.CancelFunc
+
 	// mu guards everything below, and the fields of other parts that say so. It is never held during a call of the
 	// member, except Hurry.
 	mu        sync.Mutex
@@ -33,6 +36,7 @@ func newState(o *Options) *state {
 	st := &state{began: time.Now(), mayLeave: make(chan struct{})}
 	st.taking, st.stopTaking = context.WithCancel(context.Background())
 	st.membership, st.signalLeft = context.WithCancel(context.Background())
+	st.open, st.signalClose = context.WithCancel(context.Background())
 	st.holdings.forgetsLate = o.ForgetLate
 	st.callbacks.done = !o.Callbacks
 	return st
