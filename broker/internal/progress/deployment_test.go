@@ -6,8 +6,8 @@ import (
 	"time"
 )
 
-// cycleLead is how long before its stop a process begins to send records back to billing. A full cycle stands still
-// until a stop, so it must not exist for longer.
+// cycleLead is how long before its stop a process begins to send records back to billing. A full cycle stands still,
+// so it must end with the process.
 const cycleLead = 3 * time.Second
 
 // A deployment replaces some processes. The new ones start when all old ones have ended, so a handler may wait for room
@@ -39,7 +39,6 @@ func (s *simulation) replace(processes []*process, grace time.Duration) {
 	began := s.ledger.now()
 	d := &deployment{stopped: make(chan struct{})}
 	defer close(d.stopped)
-	s.replacing.Store(d)
 	for _, p := range processes {
 		p.deployment.Store(d)
 	}

@@ -23,17 +23,18 @@
 //     attempts time out may also account for crashes that other killers have caused, up to nine in all.
 //  4. A failing record is a dead letter after retry_for + 2 minutes + 2 A, plus its waits for a worker.
 //  5. No service ends by itself while fewer than (workers + 64) / 3 records have left threads in it that hang for ever.
-//  6. A stop ends at most a second after the work of its running handlers, even if they wait for room.
+//  6. A stop ends at most a second after the work of its running handlers. If they wait for room, it ends a second
+//     later for each of their sends.
 //  7. A healthy record that has never timed out loses an attempt only by a failure, or by a crash that counts against
 //     it. So a stop costs no attempt, even if a kill ends it.
 //  8. A quitter is a record that makes its process exit. When it has come back from three connections in a row, the
 //     next worker logs it, and Problems shows it. The operator then rejects it.
+//  9. No topic exceeds its capacity or max_bytes, even during a stop.
 //
 // A handler that hangs without a timeout keeps its worker, and so does the body of a loop even with a timeout. A batch
 // waits for its slowest record. In a full broker, failing records with an eighth of max_bytes stop the senders to their
-// topic. A killer that needs more than five minutes may take a healthy record with it. A full cycle stands still
-// until a stop. What the handlers and imports of a process send during a stop must fit into half of max_bytes. After
-// RetryNow, all failing records go first once. The plans stay within these limits.
+// topic. A killer that needs more than five minutes may take a healthy record with it. A full cycle stands
+// still. After RetryNow, all failing records go first once. The plans stay within these limits.
 //
 // # Running it
 //

@@ -128,12 +128,6 @@ func (p *plan) fitToPromise() {
 	if p.has(longJobs) && p.timeout != 0 {
 		p.timeout = longJob + time.Minute
 	}
-	if p.has(fullBroker) && p.has(deployments) { // the sends of all running handlers must fit into half of max_bytes
-		p.processes = min(p.processes, 10/p.workers)
-		if p.style == batches {
-			p.style = loops
-		}
-	}
 }
 
 func drawTrouble(r *rand.Rand, p plan, kind troubleKind) trouble {

@@ -13,6 +13,8 @@ const (
 	retryFor     = time.Hour
 	retrySlack   = 2 * time.Minute
 	stopSlack    = time.Second
+	roomGrace    = time.Second
+	roomSlack    = 100 * time.Millisecond
 	maxReturns   = 3
 )
 
@@ -59,6 +61,9 @@ func judgeRun(l *ledger) verdict {
 	j.checkAttempts()
 	for _, example := range l.unnamed {
 		j.verdict.addFault(quitterHides, "%s", example)
+	}
+	for _, example := range l.excesses {
+		j.verdict.addFault(limitBreaks, "%s", example)
 	}
 	j.verdict.crashes = len(l.crashes)
 	return j.verdict
@@ -194,12 +199,14 @@ func (j *judge) checkRetries(k *task, from time.Duration) {
 func (j *judge) checkStops() {
 	for p, stop := range j.stops {
 		due := stop.from
+		var roomDue time.Duration // when the last wait for room has ended
 		for _, a := range j.attempts {
 			if a.process == p && a.began <= stop.from && a.ended >= stop.from {
 				due = max(due, a.began+a.takes)
+				roomDue = max(roomDue, max(stop.from, a.began+a.takes)+time.Duration(len(a.tasks))*roomGrace)
 			}
 		}
-		if to := min(stop.to, j.now()); to > due+stopSlack {
+		if to := min(stop.to, j.now()); to > max(due+stopSlack, roomDue+roomSlack) {
 			j.verdict.addFault(stopHangs, "the stop at %v has lasted %v; its handlers needed %v",
 				rounded(stop.from), rounded(to-stop.from), rounded(due-stop.from))
 		}

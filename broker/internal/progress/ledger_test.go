@@ -29,6 +29,7 @@ type ledger struct {
 	stops    map[*process]span // of deployments
 	log      []string          // only if the plan has quitters
 	unnamed  []string          // the quitters that the operator has not found
+	excesses []string          // the topics that have exceeded their limits
 }
 
 // A delayingEvent is a pause, a burst, a crash or a restart.
@@ -129,6 +130,14 @@ func (l *ledger) endAttempt(a *attempt, hasFailed bool) {
 			k.handled = a.ended
 		}
 	}
+}
+
+// giveBack ends an attempt whose records are neither handled nor have failed.
+func (l *ledger) giveBack(a *attempt) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	a.ended = l.now()
+	l.trace("%p gives back %d records", a.process, len(a.tasks))
 }
 
 // addCrash records a crash. held has the records that the process has in flight, also outside its handlers.

@@ -11,6 +11,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
 )
 
@@ -55,7 +56,7 @@ func (s *simulation) supervise(stages ...stage) {
 		s.goroutines.Go(func() {
 			p.killing.Wait() // otherwise the broker could see a close, which counts no crash
 			if s.canCrash || s.ctx.Err() != nil {
-				_ = b.Close() // a file reports a simulated kill
+				_, _ = b.CloseWithWarning() // it waits for no handler; a file reports a simulated kill
 			}
 			p.stop()
 			close(p.closed)
@@ -229,6 +230,10 @@ func (p *process) handle(ctx context.Context, stage stage, records ...*event.Hel
 		return p.life.Err()
 	}
 	if errors.Is(err, errLeaves) { // the exit ends the attempt
+		return err
+	}
+	if errors.Is(err, broker.ErrFull) { // only a stop ends a wait for room, and that must cost no attempt
+		p.ledger.giveBack(a)
 		return err
 	}
 	// The broker decides whether the handler was late, because the change of a replica extends the timeout.

@@ -2,6 +2,7 @@ package progress
 
 import (
 	"context"
+	"fmt"
 	"log/slog"
 	"sync"
 	"sync/atomic"
@@ -27,9 +28,8 @@ type simulation struct {
 
 	goroutines   sync.WaitGroup
 	troublesLeft atomic.Int64
-	members      atomic.Int64               // counts the names of members
-	replacing    atomic.Pointer[deployment] // the latest deployment, or nil
-	alive        sync.Map                   // has each running *process as a key
+	members      atomic.Int64 // counts the names of members
+	alive        sync.Map     // has each running *process as a key
 }
 
 // simulate runs the plan on a fake clock.
@@ -135,7 +135,26 @@ func (s *simulation) send(ctx context.Context, b *event.Broker, r record) error 
 	o := event.SendOptions{Key: r.key, Delay: r.delay, Timeout: event.Forever}
 	position, err := b.Send(ctx, r.stage.topic(), payload, o)
 	s.ledger.endSend(payload, position, err)
+	if err == nil && s.has(jam, fullBroker) {
+		s.checkLimits(r.stage.topic())
+	}
 	return err
+}
+
+// checkLimits has the ninth sentence. A broker is full only after a record has passed max_bytes, and each empty
+// partition then still takes a record (OP-03).
+func (s *simulation) checkLimits(topic string) {
+	status, err := s.operator.Inspect(topic)
+	s.check(status, err)
+	const largestRecord = importPadding + 100
+	hasTooManyBytes := status.UsedBytes > int64(smallMaxBytes+s.partitions*largestRecord)
+	if hasTooManyBytes || status.Retained > s.partitions*status.Capacity {
+		l := s.ledger
+		l.mu.Lock()
+		defer l.mu.Unlock()
+		l.excesses = append(l.excesses, fmt.Sprintf("%s has %d records and %d bytes at %v",
+			topic, status.Retained, status.UsedBytes, rounded(l.now())))
+	}
 }
 
 // check fails the test if a call has failed before the end of the run.

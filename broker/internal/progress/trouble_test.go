@@ -50,6 +50,7 @@ const (
 	smallMaxBytes = 600_000
 	smallCapacity = 10
 	importSize    = 120
+	importPadding = 3 * smallMaxBytes / importSize
 	crowdSize     = 100
 )
 
@@ -89,7 +90,7 @@ func (s *simulation) cause(t trouble) {
 		s.sendBurst(t, record{takes: s.job})
 	case fullBroker:
 		t.count = importSize
-		s.sendImport(t, 3*smallMaxBytes/importSize)
+		s.sendImport(t, importPadding)
 	case jam:
 		s.sendImport(t, 0)
 	case kills:
@@ -146,9 +147,6 @@ func (s *simulation) sendBurst(t trouble, r record) {
 	r.stage = t.stage
 	s.ledger.addBurst(t.count, r)
 	for i := range t.count {
-		if d := s.replacing.Load(); d != nil && r.padding > 0 {
-			<-d.stopped // all simulated processes are one real process, whose import would take the room of a stop
-		}
 		r.key = t.key(i)
 		s.produce(r)
 	}

@@ -17,6 +17,7 @@ const (
 	stopHangs     fault = "a stop outlasts its handlers"
 	attemptIsLost fault = "a healthy record has lost an attempt"
 	quitterHides  fault = "a record that keeps ending its worker is not named"
+	limitBreaks   fault = "a topic exceeds its limits"
 )
 
 // A verdict is the judge's result for a run so far.
