@@ -58,7 +58,7 @@ func (w *world) serveUntilKilled(order event.Order, maxAttempts int, idle chan e
 		return false
 	case <-alive.Done():
 		lose(c)
-		require.NoError(w.t, b.Close())
+		require.NoError(w.t, errorOf(b.CloseWithWarning())) // a lost process waits for no handler
 		require.NoError(w.t, w.reload())
 		return true
 	}
@@ -173,7 +173,7 @@ func TestLoss_WithRetryForOnlyLossesCountAsLosses(t *testing.T) {
 					lose(c)
 				case <-time.After(20 * time.Second): // of the fake clock
 				}
-				require.NoError(t, process.Close())
+				require.NoError(t, errorOf(process.CloseWithWarning()))
 				require.NoError(t, w.reload())
 			}
 			failures := must(b.Failures("t", "g"))
@@ -347,7 +347,7 @@ func TestLoss_ARecordWithFewerAttemptsOutlivesTheKiller(t *testing.T) {
 				event.ServeOptions{MaxAttempts: 2})
 			<-alive.Done()
 			lose(c)
-			_ = p.Close()
+			_, _ = p.CloseWithWarning()
 		}
 		assert.Len(t, must(b.Failures("t", "g")), 1)
 		assert.Empty(t, must(b.Failures("u", "g")))

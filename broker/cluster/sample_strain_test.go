@@ -5,7 +5,6 @@ import (
 	"context"
 	"log/slog"
 	"slices"
-	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -39,7 +38,7 @@ func crashAfter(w *world, work func(worker *event.Broker)) {
 	work(worker)
 	link.cut.Store(true)
 	time.Sleep(4 * time.Second)
-	_ = worker.Close() // it cannot reach the cluster
+	_, _ = worker.CloseWithWarning() // it waits for no handler, and cannot reach the cluster
 }
 
 // sharedCrashes loses two records twice together. The second gets its attempts back when the first is convicted, in one
@@ -112,43 +111,6 @@ func returningRecords(t *testing.T, w *world) {
 		}
 		must(b.DeleteTopic(topic))
 	})
-}
-
-// overfills makes sends during a stop. They exceed the capacity, and then reach a topic's bound and the broker's bound.
-// After a deletion has freed bytes, that topic gets more.
-func overfills(t *testing.T, w *world) {
-	b, _ := connectSample(w, time.Hour)
-	end := make(chan struct{})
-	hang := func(context.Context, *event.HeldRecord) error {
-		<-end
-		return nil
-	}
-	must(b.Publish("t", 0, "hangs"))
-	service := must(b.Serve("t", "g", hang, event.ServeOptions{Member: "m"}))
-	time.Sleep(time.Second)
-	go service.Stop(t.Context())
-	send := func(topic string, count, size int) (published int) {
-		must(b.Create(topic, 1))
-		for ; published < count; published++ {
-			_, err := b.Send(t.Context(), topic, strings.Repeat(".", size), event.SendOptions{Timeout: 2 * time.Second})
-			if err != nil {
-				require.ErrorIs(t, err, broker.ErrFull)
-				break
-			}
-		}
-		return published
-	}
-	require.Equal(t, 13, send("short", 13, 1))
-	require.Less(t, send("flood", 20, 250), 20)
-	require.Equal(t, 2, send("second", 2, 250))
-	require.Less(t, send("third", 3, 250), 3)
-	for _, topic := range []string{"short", "second", "third"} {
-		must(b.DeleteTopic(topic))
-	}
-	require.Positive(t, send("flood", 20, 250))
-	close(end)
-	service.Stop(t.Context())
-	require.NoError(t, b.Close())
 }
 
 // givenUpRecords makes each call whose result counts unhandled records.

@@ -40,7 +40,7 @@ func TestReleasedLog_OfThisVersion(t *testing.T) {
 	var steps []step
 	s := state.New()
 	scenes := []func(*testing.T, *world){
-		sharedCrashes, sharedOverdueCrashes, returningRecords, overfills, givenUpRecords,
+		sharedCrashes, sharedOverdueCrashes, returningRecords, givenUpRecords,
 		changedLimits, stubbornHandler, primeSuspects, correctedRecord,
 		singleRecords, retriesByTime, lostAttempts, sendsDuringAReplay, everyOperation, waitingSends, longHistory,
 		randomCalls, services, randomWork, randomOperations, randomRepairs, manyDelays, longCalls,

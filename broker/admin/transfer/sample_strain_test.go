@@ -1,7 +1,6 @@
 package transfer
 
 import (
-	"context"
 	"fmt"
 	"os"
 	"strings"
@@ -14,8 +13,8 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// From level 8 on, the samples have the topics "suspected", "returning" and "overfull". A backup has no blocks, so
-// rewrites leave no trace in it.
+// From level 8 on, the samples have the topics "suspected" and "returning". That of release 0.6.0 also has "overfull",
+// which exceeds its capacity. A backup has no blocks, so rewrites leave no trace in it.
 
 // takeFromBothGroups takes the two records of the topic, in groups of both orders.
 func takeFromBothGroups(t *testing.T, b *event.Broker, topic string) {
@@ -43,23 +42,6 @@ func withIncidents(t *testing.T, h Home) Home {
 		require.NoError(t, os.WriteFile(h.Path, killed, 0o600))
 	}
 	return h
-}
-
-// fillOverfull stops a service whose handler waits for room in its own partition.
-func fillOverfull(t *testing.T, b *event.Broker) {
-	must(b.Create("overfull", 1))
-	must(b.CreateGroup("overfull", "idle"))
-	must(b.PublishMany("overfull", make([]event.Message, capacity)))
-	began := make(chan struct{})
-	send := func(context.Context, *event.HeldRecord) error {
-		close(began)
-		_, err := b.Send(t.Context(), "overfull", "beyond the capacity", event.SendOptions{Timeout: testTimeout})
-		return err
-	}
-	service := must(b.Serve("overfull", "work", send, event.ServeOptions{Member: "m"}))
-	<-began
-	service.Stop(t.Context())
-	require.Equal(t, capacity+1, must(b.Inspect("overfull")).Retained)
 }
 
 // convict returns the suspects and the returning records, before and after an operator has rejected one suspect.

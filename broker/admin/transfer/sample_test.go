@@ -50,7 +50,10 @@ func answersOf(b *event.Broker, level codec.Level) string {
 		text += findCorrected(b)
 	}
 	if level >= 8 {
-		text += convict(b) + fmt.Sprintln("overfull", must(b.Inspect("overfull")).Retained)
+		text += convict(b)
+	}
+	if status, err := b.Inspect("overfull"); err == nil {
+		text += fmt.Sprintln("overfull", status.Retained)
 	}
 	return text
 }
@@ -129,7 +132,6 @@ func TestRecordSample(t *testing.T) {
 	empty, _ := create(t, file.Options{Capacity: capacity, MaxBytes: 1 << 20})
 	source := withIncidents(t, empty)
 	b := open(t, source)
-	fillOverfull(t, b)
 	work(b, 0, 0)
 	must(b.Retain("t", event.Retention{Duration: time.Hour, MaxBytes: 8000}))
 	skipAll(b)
@@ -147,7 +149,7 @@ func TestRecordSample(t *testing.T) {
 	require.NoError(t, b.Close())
 	data := must(os.ReadFile(backup.Path))
 	state := string(must(json.Marshal(must(archive.Read(bytes.NewReader(data), codec.Latest)).Snapshots)))
-	for _, field := range []string{"Overfilled", "Crashes", "Returns"} {
+	for _, field := range []string{"Crashes", "Returns"} {
 		require.True(t, must(regexp.MatchString(`"`+field+`":\[?-?[1-9]`, state)), "the backup lacks %s", field)
 	}
 	codectest.WriteSample(t, name+".backup", data)

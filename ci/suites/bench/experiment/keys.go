@@ -119,7 +119,7 @@ func failing(capacity, perMille int) (_ figures, err error) {
 	if err != nil {
 		return nil, err
 	}
-	defer func() { err = errors.Join(err, s.Close()) }()
+	defer s.Stop(context.Background()) // Close would handle the full topic
 
 	if err := sendFor(b, scaled(3*time.Second), perMille); err != nil {
 		return nil, err
