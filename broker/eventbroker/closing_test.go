@@ -207,23 +207,29 @@ func TestClose_OfAFileWaitsOnlyForTheRunningHandler(t *testing.T) {
 	must(b.Create("a", 1))
 	must(b.Create("b", 1))
 	must(b.SendMany(t.Context(), "a", make([]event.ProducerRecord, 3), event.SendManyOptions{}))
-	began, goOn := make(chan struct{}), make(chan struct{})
-	s := must(b.Serve("a", "g", func(ctx context.Context, _ *event.HeldRecord) error {
-		close(began)
-		<-goOn
-		_, err := b.Send(ctx, "b", "", event.SendOptions{})
-		return err
-	}, event.ServeOptions{}))
-	<-began
+	began, goOn := make(chan struct{}, 6), make(chan struct{})
+	serve := func(group string) *event.Service {
+		s := must(b.Serve("a", group, func(ctx context.Context, _ *event.HeldRecord) error {
+			began <- struct{}{}
+			<-goOn
+			_, err := b.Send(ctx, "b", "", event.SendOptions{})
+			return err
+		}, event.ServeOptions{Order: event.ByPartition}))
+		<-began
+		return s
+	}
+	first, second := serve("g"), serve("h")
 	closed := make(chan error)
 	go func() { closed <- b.Close() }()
-	require.Eventually(t, func() bool { return !s.Running() }, time.Minute, time.Millisecond)
+	require.Eventually(t, func() bool { return !first.Running() && !second.Running() }, time.Minute, time.Millisecond)
 	close(goOn)
 	require.NoError(t, <-closed)
 
 	b = open(t, path, eventbroker.Options{})
-	assert.Equal(t, 2, must(b.Inspect("a")).Groups[0].Lag)
-	assert.Equal(t, 1, must(b.Inspect("b")).Retained)
+	for _, group := range must(b.Inspect("a")).Groups {
+		assert.Equal(t, 2, group.Lag)
+	}
+	assert.Equal(t, 2, must(b.Inspect("b")).Retained)
 }
 
 func TestClose_EndsTheWaitOfABatch(t *testing.T) {

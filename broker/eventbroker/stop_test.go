@@ -108,8 +108,7 @@ func TestStop_OfAFullPipelineInFiles(t *testing.T) {
 }
 
 func TestCluster_StopOfAFullPipeline(t *testing.T) {
-	url := startCluster(t)
-	checkStops(t, openPipeline(t, url+"/orders", url+"/mails"), countStops())
+	checkStops(t, openPipeline(t, startCluster(t)+"/shop", startCluster(t)+"/shop"), countStops())
 }
 
 func TestStop_LeavesOtherSendsWaiting(t *testing.T) {
