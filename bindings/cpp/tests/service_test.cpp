@@ -343,7 +343,7 @@ TEST(Service, EndsIfAHandlerThatItWaitsForDestroysIt) {
     first = broker.serve("t", "g", [&](const HeldRecord &) {
         created.wait();
         began.wait();
-        second->close();
+        second->stop();
     });
     second = broker.serve("t", "h", [&](const HeldRecord &) {
         began.set();
