@@ -41,6 +41,7 @@ GOOD: dict[str, Any] = {
 _NOT_CALLED = (
     *("at", "close", "connect", "from_handle", "subscriber"),  # they use no broker at once
     *("consume", "serve", "aserve", "wait_idle"),  # what they do goes on, and needs a group
+    *("serve_batches", "aserve_batches"),
 )
 # These get a group of their own, so that the group of the other calls stays as it is.
 _CHANGE_GROUPS = ("create_group", "delete_group", "join", "join_with", "leave")

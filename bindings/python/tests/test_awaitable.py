@@ -35,7 +35,8 @@ def test_every_call_that_can_wait_can_be_awaited(kind: type) -> None:
     others = methods.keys() - forms - {f"a{name}" for name in forms}
     if kind in (Topic, Consumer):
         others -= {"close", "publish_many", "ack_many"}  # it never waits; they are deprecated
-    assert others <= {"from_handle", "header", "json", "subscriber", "consume", "serve", "aserve"}
+    services = {"consume", "serve", "aserve", "serve_batches", "aserve_batches"}
+    assert others <= {"from_handle", "header", "json", "subscriber", *services}
 
 
 async def by_aserve(broker: EventBroker, work: Callable[[], object]) -> None:

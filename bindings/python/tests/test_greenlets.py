@@ -105,7 +105,8 @@ def test_waits_let_other_greenlets_run(
         *[f"{refused} EventBroker.serve"] * 2,
     ]
     logged = 'handler failed: topic=t subscription=async offset=1 attempt=1 then="dead letter"'
-    assert (done.stderr, done.returncode) == (f'{logged} error="{error}"\n{error}\n', 0)
+    rejected = "new dead letter: topic=v group=g partition=0 offset=0 attempt=1 reason=late"
+    assert (done.stderr, done.returncode) == (f'{rejected}\n{logged} error="{error}"\n{error}\n', 0)
 
 
 RUN_IN_A_GREENLET = """

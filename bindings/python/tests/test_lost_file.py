@@ -101,7 +101,7 @@ def test_a_cancelled_aclose_logs_the_error(
 ) -> None:
     broker = send_and_delete(path)
     has_begun, is_cancelled = threading.Event(), threading.Event()
-    close = EventBroker.close
+    close = EventBroker._close_now
 
     def close_late(self: EventBroker) -> None:
         has_begun.set()
@@ -115,7 +115,7 @@ def test_a_cancelled_aclose_logs_the_error(
         with pytest.raises(asyncio.CancelledError):
             await closing
 
-    monkeypatch.setattr(EventBroker, "close", close_late)
+    monkeypatch.setattr(EventBroker, "_close_now", close_late)
     asyncio.run(main())
     is_cancelled.set()
     eventually(lambda: logged_errors(caplog) == ["ERROR"])

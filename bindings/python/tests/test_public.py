@@ -81,7 +81,7 @@ def test_the_examples_of_methods_hold() -> None:
 def test_help_lists_the_everyday_calls_and_marks_the_others() -> None:
     table = str(inspect.getdoc(EventBroker)).split("The everyday calls:")[1].split("\n\n")[1]
     everyday = set(re.findall(r"^ +(\S+)", table, re.MULTILINE))
-    assert len(everyday) <= 16
+    assert len(everyday) <= 17
     unmarked = {
         name
         for name, member in inspect.getmembers(EventBroker)

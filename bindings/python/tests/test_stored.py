@@ -37,7 +37,7 @@ def test_create_topic_logs_another_retain(tmp_path: Path, caplog: pytest.LogCapt
 HANGING_SENDER = """
 import time
 from eventbroker._event import sending
-sending.wait_for_room = lambda *_: print(flush=True) or time.sleep(3600)
+sending.wait_for_room = lambda *_, **__: print(flush=True) or time.sleep(3600)
 """
 
 

@@ -102,7 +102,7 @@ def start(program: str, *arguments: str) -> subprocess.CompletedProcess[str]:
 @pytest.mark.parametrize("home", ["memory", "file"])
 def test_a_full_pipeline_ends_at_sigterm(home: str, form: str, tmp_path: Path) -> None:
     ended = start(PIPELINE, "memory:" if home == "memory" else str(tmp_path / "shop.db"), form)
-    assert (ended.returncode, ended.stdout) == (0, "[(0, 0), (5, 0)]\n"), ended.stderr
+    assert (ended.returncode, ended.stdout) == (0, "[(2, 0), (3, 0)]\n"), ended.stderr
 
 
 @pytest.mark.parametrize(

@@ -83,7 +83,7 @@ bindings/python/src/eventbroker/_event/everyday.py:
   - {what: consume has no backoff by default, after: 'def consume(', at: 'backoff: Duration = «0.1»', to: '0'}
   - {what: consume has jitter by default, after: 'def consume(', at: 'jitter: bool = «OMITTED_JITTER»', to: 'True'}
   - {what: serve drops member, after: 'def serve(', at: 'group, «member», rules', to: None}
-  - {what: serve drops workers, after: 'return Service(', at: '«workers»', to: '1'}
+  - {what: serve drops workers, after: 'def serve(', at: 'joining, handler, «workers»', to: '1'}
   - {what: serve drops max_attempts, after: 'def serve(', at: 'rules = («max_attempts»', to: '3'}
   - {what: serve drops backoff, after: 'def serve(', at: 'rules = (max_attempts, «backoff»', to: '0.1'}
   - {what: serve drops max_backoff, after: 'def serve(', at: 'backoff, «max_backoff», jitter, order)', to: '0'}
@@ -92,24 +92,29 @@ bindings/python/src/eventbroker/_event/everyday.py:
   - {what: serve takes a written max_backoff of ten seconds for none, after: 'def serve(', at: 'backoff, «max_backoff», jitter, order)', to: 0 if «» == 10 else «»}
   - {what: serve drops order, after: 'def serve(', at: 'jitter, «order»)', to: '"partition"'}
   - {what: serve drops handler_timeout, after: 'def serve(', at: 'retry_for, «handler_timeout»', to: None}
-  - {what: serve drops on_assigned, after: 'return Service(', at: '«on_assigned»', to: None}
-  - {what: serve drops on_revoked, after: 'return Service(', at: '«on_revoked»', to: None}
-  - {what: serve drops on_error, after: 'return Service(', at: '«on_error»', to: None}
+  - {what: serve drops on_assigned, after: 'def serve(', at: 'handler, workers, «on_assigned»', to: None}
+  - {what: serve drops on_revoked, after: 'def serve(', at: 'workers, on_assigned, «on_revoked»', to: None}
+  - {what: serve drops on_error, after: 'def serve(', at: 'workers, on_assigned, on_revoked, «on_error»', to: None}
   - {what: serve has two workers by default, after: 'def serve(', at: 'workers: int = «1»', to: '2'}
   - {what: serve has other max_attempts by default, after: 'def serve(', at: 'max_attempts: int = «OMITTED_ATTEMPTS»', to: '4'}
   - {what: serve has no backoff by default, after: 'def serve(', at: 'backoff: Duration = «0.1»', to: '0'}
   - {what: serve has jitter by default, after: 'def serve(', at: 'jitter: bool = «OMITTED_JITTER»', to: 'True'}
+  - {what: serve batches drops size, after: 'def serve_batches(', at: 'BatchMember(«size»', to: '64'}
+  - {what: serve batches drops wait, after: 'def serve_batches(', at: 'BatchMember(size, «wait»', to: '0'}
+  - {what: serve batches drops workers, after: 'def serve_batches(', at: 'joining, handler, «workers»', to: '1'}
+  - {what: async serve batches drops size, after: 'def aserve_batches(', at: 'BatchMember(«size»', to: '64', on: python-async}
+  - {what: async serve batches drops wait, after: 'def aserve_batches(', at: 'BatchMember(size, «wait»', to: '0', on: python-async}
   - {what: async serve drops member, after: 'def aserve(', at: 'group, «member», rules', to: None, on: python-async}
-  - {what: async serve drops workers, after: 'return AsyncService(', at: '«workers»', to: '1', on: python-async}
+  - {what: async serve drops workers, after: 'def aserve(', at: 'joining, handler, «workers»', to: '1', on: python-async}
   - {what: async serve drops max_attempts, after: 'def aserve(', at: 'rules = («max_attempts»', to: '3', on: python-async}
   - {what: async serve drops backoff, after: 'def aserve(', at: 'rules = (max_attempts, «backoff»', to: '0.1', on: python-async}
   - {what: async serve drops max_backoff, after: 'def aserve(', at: 'backoff, «max_backoff», jitter, order)', to: '0', on: python-async}
   - {what: async serve drops jitter, after: 'def aserve(', at: '«jitter», order)', to: 'False', on: python-async}
   - {what: async serve drops order, after: 'def aserve(', at: 'jitter, «order»)', to: '"partition"', on: python-async}
   - {what: async serve drops handler_timeout, after: 'def aserve(', at: 'retry_for, «handler_timeout»', to: None, on: python-async}
-  - {what: async serve drops on_assigned, after: 'return AsyncService(', at: '«on_assigned»', to: None, on: python-async}
-  - {what: async serve drops on_revoked, after: 'return AsyncService(', at: '«on_revoked»', to: None, on: python-async}
-  - {what: async serve drops on_error, after: 'return AsyncService(', at: '«on_error»', to: None, on: python-async}
+  - {what: async serve drops on_assigned, after: 'def aserve(', at: 'handler, workers, «on_assigned»', to: None, on: python-async}
+  - {what: async serve drops on_revoked, after: 'def aserve(', at: 'workers, on_assigned, «on_revoked»', to: None, on: python-async}
+  - {what: async serve drops on_error, after: 'def aserve(', at: 'workers, on_assigned, on_revoked, «on_error»', to: None, on: python-async}
   - {what: async serve has two workers by default, after: 'def aserve(', at: 'workers: int = «1»', to: '2', on: python-async}
   - {what: async serve has other max_attempts by default, after: 'def aserve(', at: 'max_attempts: int = «OMITTED_ATTEMPTS»', to: '4', on: python-async}
   - {what: async serve has no backoff by default, after: 'def aserve(', at: 'backoff: Duration = «0.1»', to: '0', on: python-async}
@@ -169,7 +174,7 @@ bindings/python/src/eventbroker/_event/send.py:
   - {what: send that waits drops key and headers, at: 'abi.event_sender_within(*«self._arguments»', to: '(*«»[:6], NO_ATTRIBUTES, 24)'}
 
 bindings/python/src/eventbroker/_event/sending.py:
-  - {what: send timeout is too short, at: 'self._sender.value, «timeout»)', to: «» and «» / 1000}
+  - {what: send timeout is too short, at: 'self._sender.value, «timeout»,', to: «» and «» / 1000}
   - {what: async send timeout is too short, at: '«end - monotonic()», withdraw)', to: '(«») / 1000', on: python-async}
   - {what: async send to a file timeout is too short, at: '«end - monotonic()», on_cancel)', to: '(«») / 1000', on: python-async-file}
   - {what: async send that is cancelled loses its result, at: 'self._stop()) >= «0»', to: '64', test: tests/test_cancellation.py::test_a_task_ends_with_the_position}
@@ -385,7 +390,7 @@ bindings/python/src/eventbroker/_calls/outcome.py:
      test: tests/test_result.py::test_any_other_result_acknowledges}
   - {what: a handler that returns -1 succeeds, at: '«value == -1»', to: 'False',
      test: tests/test_result.py::test_a_returned_failure_fails_the_attempt}
-  - {what: a settled record fails by its result, at: '«hasattr(self._record, "_is_gone")»', to: 'False',
+  - {what: a settled record fails by its result, at: '«self._record._is_settled()»', to: 'False',
      test: tests/test_result.py::test_a_settled_or_revoked_record_has_no_failure}
 
 bindings/python/src/eventbroker/_native/ffi.py:
@@ -457,6 +462,13 @@ bindings/python/src/eventbroker/_service/batches.py:
   - {what: settle_batch retry releases, at: '_finish(«"fail"»,', to: '"release"'}
   - {what: settle_batch drops reason, at: '«encode_reason(reason)»', to: 'b""'}
 
+bindings/python/src/eventbroker/_service/closing.py:
+  - {what: close does not finish the work, at: '«exiting.is_set()» or', to: 'True'}
+  - {what: async close does not finish the work, at: '«_is_over(waiter, 0)»', to: 'True', on: python-async}
+
+bindings/python/src/eventbroker/_calls/holder.py:
+  - {what: a stop does not end the wait for room of a task, at: 'holders.add(«worker.ident»)', to: '0', on: python-async}
+
 bindings/python/src/eventbroker/_service/records.py:
   - {what: batches wait by default, at: 'wait: Duration = «0»)', to: '1', test: tests/test_options.py::test_batches}
   - {what: consume takes break for a throw, at: 'failed=«bool(reason)»', to: 'True'}
@@ -486,7 +498,7 @@ bindings/python/src/eventbroker/_service/service.py:
   - {what: await_idle has a short limit by default, after: 'def await_idle(', at: '«10.0»', to: '0.01', test: tests/test_timeouts.py::test_service}
   - {what: serve swaps on_assigned and on_revoked, at: '«step == EVENT_ASSIGNED»', to: not «»}
   - {what: on_assigned argument loses partitions, at: 'to_partitions(«bits.value»)', to: '«» & 0xFFFFFFFF'}
-  - {what: on_error gets another argument, at: 'worker.record, «error»)', to: RuntimeError(error)}
+  - {what: on_error gets another argument, at: 'failed, «error»)', to: RuntimeError(error)}
 
 bindings/python/src/eventbroker/_service/async_service.py:
   - {what: async stop drops limit, at: '_wait(EVENT_UNTIL_STOPPED, «timeout»)', to: None, on: python-async}
@@ -507,7 +519,7 @@ bindings/python/src/eventbroker/_service/task_service.py:
   - {what: async serve workers is one more, at: 'self._limit = «workers»', to: «» + 1, on: python-async}
   - {what: async serve swaps on_assigned and on_revoked, at: '«step == EVENT_ASSIGNED»', to: not «», on: python-async}
   - {what: async on_assigned argument loses partitions, at: 'to_partitions(«bits.value»)', to: '«» & 0xFFFFFFFF', on: python-async}
-  - {what: async on_error gets another argument, at: 'record, «error»)', to: RuntimeError(error), on: python-async}
+  - {what: async on_error gets another argument, at: 'failed, «error»)', to: RuntimeError(error), on: python-async}
 
 bindings/python/src/eventbroker/_message_broker.py:
   - {what: message connect max_attempts is one more, at: 'else «check_int("max_attempts", max_attempts)»', to: «» + 1, test: tests/test_options.py::test_connect}

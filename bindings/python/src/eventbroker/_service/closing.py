@@ -20,7 +20,7 @@ from eventbroker._calls.wait import SLICE, slices
 from eventbroker._calls.worker import current_worker, exiting
 from eventbroker._native import abi, log
 from eventbroker._native.constants import EVENT_AGAIN, EVENT_UNTIL_CLOSED
-from eventbroker._native.error import ClosedError, ForkedError
+from eventbroker._native.error import ClosedError, ForkedError, InternalError
 from eventbroker._native.ffi import check
 from eventbroker._native.lazy import asyncio, current_loop
 from eventbroker._native.system import monotonic
@@ -35,6 +35,7 @@ if TYPE_CHECKING:
     from .task_service import TaskService
 
 _SIGNAL_LIMIT = 5.0  # s; the interrupted code may hold a lock that a handler needs
+_ENDED = (ClosedError, ForkedError, InternalError)  # then no handler can finish a record
 
 
 def finish_work(broker: int) -> None:
@@ -42,7 +43,7 @@ def finish_work(broker: int) -> None:
     if exiting.is_set() or coroutines.is_loop_thread():  # any service may need that loop
         return
     end = monotonic() + _SIGNAL_LIMIT if is_in_signal_handler() else inf
-    with suppress(ClosedError, ForkedError):
+    with suppress(*_ENDED):
         while True:
             awaited = _leave_stuck(broker, current_loop())
             with _waiter(broker) as waiter:
@@ -55,7 +56,7 @@ def finish_work(broker: int) -> None:
 
 async def afinish_work(broker: int) -> None:
     """Do the same as finish_work for asyncio."""
-    with suppress(ClosedError, ForkedError):
+    with suppress(*_ENDED):
         while True:
             awaited = _leave_stuck(broker, None)
             with _waiter(broker) as waiter:
