@@ -23,10 +23,10 @@ var idioms = map[string]string{
 	`Broker\.InspectAll`:                   "topics and inspect in one query, for the command and the page",
 	`Broker\.(Home|Options)`:               "how the broker was opened; C gets the options from the call that opens it",
 
-	`Broker\.(NewService|ReportUnhandled|\w+With\w*Warning)`: "for the bindings, which run handlers and log",
-	`\w+\.(JoinWithin|MaxRecord)`:                            "for the bindings, whose buffers have a fixed size",
-	`\w+\.(StartSend\w*|AwaitSends)|Consumer\.Wait`:          "for the bindings' event loops",
-	`Topic\.JoinNew|Consumer\.(Clone|Hurry|NextRebalance)`:   "parts of a service, which the C interface has, too",
+	`Broker\.(NewService|NewClosing|ReportUnhandled|\w+With\w*Warning)`: "for the bindings, which run handlers and log",
+	`\w+\.(JoinWithin|MaxRecord)`:                                       "for the bindings, whose buffers have a fixed size",
+	`\w+\.(StartSend\w*|AwaitSends)|Consumer\.Wait`:                     "for the bindings' event loops",
+	`Topic\.JoinNew|Consumer\.(Clone|Hurry|NextRebalance)`:              "parts of a service, which the C interface has, too",
 }
 
 // What Go can do, every language can: the kit's table has each method and each field of a result or of options, and
