@@ -112,13 +112,23 @@ func pagePrograms(language string) finder {
 					b.Prints = blocks[i+1].text
 				}
 				if b.Wrap != "" {
-					b.text = wrapBlock(m.read(t, "ci/suites/pages/testdata/"+b.Wrap), b.text)
+					b.text = wrapBlock(m.frame(t, b.Wrap), b.text)
 				}
 				programs = append(programs, b.program())
 			}
 		}
 		return programs
 	}
+}
+
+// frame returns the program around a block, which is a part of the tests and not of the manual.
+func (m manual) frame(t *testing.T, name string) string {
+	path := "ci/suites/pages/testdata/" + name
+	// That frame opens another kind of broker than its page does, and waits for three attempts, a corrected default.
+	if m.release.name == "a5c96e7" && name == "loop.java" {
+		return todaysTree(t).read(t, path)
+	}
+	return m.read(t, path)
 }
 
 // wrapBlock replaces the comment BLOCK with the block, and keeps the indentation.

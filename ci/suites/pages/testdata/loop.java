@@ -2,15 +2,18 @@ import io.github.eventbroker.*;
 
 public class Main {
     public static void main(String[] args) {
-        var broker = new EventBroker(1000);
+        var broker = EventBroker.at("memory:");
         broker.create("orders", java.util.List.of("billing"));
         broker.send("orders", "many");
         broker.send("orders", "3");
+        int failures = 0;
         while (broker.inspect("orders").groups().getFirst().lag() > 0) {
             try {
                 // BLOCK
             } catch (NumberFormatException e) {
-                // The program starts again.
+                if (++failures == 3) {
+                    broker.reject("orders", "billing", 0, 0);
+                }
             }
         }
         var letter = broker.deadLetters("orders", "billing").getFirst();

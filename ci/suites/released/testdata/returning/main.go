@@ -21,11 +21,14 @@ func main() {
 		must(b.Create("orders", 1))
 		must(b.Send(context.Background(), "orders", "a book", event.SendOptions{ID: "a"})) // later a duplicate
 		running := make(chan struct{})
-		must(b.Serve("orders", "billing", func(context.Context, *event.HeldRecord) error {
+		billing := must(b.Serve("orders", "billing", func(context.Context, *event.HeldRecord) error {
 			close(running)
 			select {}
 		}, event.ServeOptions{}))
 		<-running
+		ended, cancel := context.WithCancel(context.Background())
+		cancel()
+		billing.Stop(ended) // gives up on the handler
 		check(b.Close())
 	}
 }
