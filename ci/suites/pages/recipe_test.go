@@ -130,8 +130,7 @@ def bill(record):
 `)
 	assert.Empty(t, r.run())
 	assert.Equal(t, "1", r.evaluate("pipeline.db", "b.inspect('invoices').sent"))
-	assert.Equal(t, "[('a book', 1)]", r.evaluate("pipeline.db",
-		"[(r.payload, r.attempt) for r in b.consume('orders', 'billing', timeout=0)]"))
+	assert.Equal(t, "[(1, 0)]", r.evaluate("pipeline.db", "[(g.lag, g.retrying) for g in b.inspect('orders').groups]"))
 }
 
 func periodicJob(t *testing.T) recipe { return findRecipe(t, "hourly").untilIdle("hourly") }
