@@ -94,7 +94,6 @@ def test_an_interrupted_close_can_be_repeated(kind: Any) -> None:
         line += 1
         broker = make(kind)
         borrower = kind.from_handle(broker.handle)
-        gc.collect()  # otherwise the interrupt may hit the finalizer of an earlier broker
         before = sys.gettrace()
         sys.settrace(interrupt_at(line))
         try:

@@ -31,6 +31,7 @@ def damaged(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """A file whose only record is damaged. Its name must not be taken for a format."""
     monkeypatch.setattr(broker_log, "_THREAD_TIMEOUT", HANG)
     path = tmp_path / "%s{0}.db"
+    path.touch()  # otherwise open would take the name for a variable that was not expanded
     with EventBroker.open(path) as broker:
         broker.create("t", 1)
         broker.send("t", "intact")

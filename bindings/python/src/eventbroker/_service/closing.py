@@ -42,14 +42,18 @@ def finish_work(broker: int) -> None:
     """Wait until the services of the broker have closed."""
     if exiting.is_set() or coroutines.is_loop_thread():  # any service may need that loop
         return
-    end = monotonic() + _SIGNAL_LIMIT if is_in_signal_handler() else inf
+    limit = monotonic() + _SIGNAL_LIMIT
     with suppress(*_ENDED):
         while True:
             awaited = _leave_stuck(broker, current_loop())
             with _waiter(broker) as waiter:
                 for wait in slices(None):
-                    if _is_over(waiter, min(wait, SLICE)) or monotonic() > end:
+                    if _is_over(waiter, min(wait, SLICE)):
                         return
+                    if monotonic() > limit:  # not earlier, because the search copies all locals
+                        if is_in_signal_handler():
+                            return
+                        limit = inf
                     if not all(service._can_run() for service in awaited):
                         break
 
