@@ -85,4 +85,5 @@ FEATURES = (
     "unjoined_warning",
     "return_log",
     "late_attempts",
+    "results",
 )
