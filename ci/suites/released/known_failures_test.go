@@ -10,7 +10,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/eventbroker/eventbroker/conformance/kit/runner"
 )
 
@@ -76,29 +75,31 @@ func TestKnownFailures_Run(t *testing.T) {
 }
 
 // A stored list may name any case of a release, and conform refuses an id that is neither a case nor retired.
+// The last release has accepted the ids of all earlier ones.
 func TestKnownFailures_CasesStayOrAreRetired(t *testing.T) {
 	t.Parallel()
-	releases, today := releaseTrees(t), todaysTree(t)
-	accepted := caseIDs(t, today)
-	for id := range strings.FieldsSeq(today.read(t, "conformance/kit/runner/retired.txt")) {
+	release, today := lastRelease(t), todaysTree(t)
+	accepted := map[string]bool{}
+	for _, id := range caseIDs(t, today) {
+		accepted[id] = true
+	}
+	for _, id := range retiredIDs(t, today) {
 		assert.False(t, accepted[id], "%s is retired: give the new case another id", id)
 		accepted[id] = true
 	}
-	for _, release := range releases {
-		for id := range caseIDs(t, release) {
-			assert.True(t, accepted[id], "%s of %s is gone: add it to conformance/kit/runner/retired.txt", id, release.name)
-		}
+	for _, id := range slices.Concat(caseIDs(t, release), retiredIDs(t, release)) {
+		assert.True(t, accepted[id], "%s of %s is gone: add it to conformance/kit/runner/retired.txt", id, release.name)
 	}
 }
 
-func caseIDs(t *testing.T, tr tree) map[string]bool {
-	cases, err := corpus.Load(os.DirFS(tr.path("cases")))
-	require.NoError(t, err)
-	ids := map[string]bool{}
-	for _, c := range cases {
-		for _, id := range c.IDs() {
-			ids[id] = true
-		}
-	}
+// caseIDs uses the tree's own kit, because today's kit refuses the options and results that were removed.
+func caseIDs(t *testing.T, tr tree) []string {
+	program := tr.buildAlone(t, todaysTree(t).path("ci/suites/released/testdata/caseids/main.go"))
+	ids := strings.Fields(tr.run(t, program))
+	require.NotEmpty(t, ids)
 	return ids
+}
+
+func retiredIDs(t *testing.T, tr tree) []string {
+	return strings.Fields(tr.read(t, "conformance/kit/runner/retired.txt"))
 }
