@@ -192,10 +192,11 @@ def test_a_replaced_log_ends_everything(cluster: Cluster, broker: EventBroker) -
 
 
 def test_warnings_about_the_url(cluster: Cluster, caplog: pytest.LogCaptureFixture) -> None:
-    EventBroker.connect(f"{cluster.url}?color=red,{cluster.url}", name="n", capacity=1).close()
+    with pytest.raises(ValueError, match=r"the query after .* would be ignored"):
+        EventBroker.connect(f"{cluster.url}?color=red", name="n", capacity=1)
+    EventBroker.connect(f"{cluster.url},{cluster.url}", name="n", capacity=1).close()
     [warning] = caplog.records
     assert (warning.name, warning.levelname) == ("eventbroker", "WARNING")
-    assert "are ignored" in warning.message
     assert "runs alone" in warning.message
 
 

@@ -490,8 +490,8 @@ class AdvancedEventBroker(SpecifiedEventBroker[Payload]):
             order: which records the group handles one after the other: those of a "partition", or
                 only those with the same "key". By key, a record that is slow or fails holds back
                 only its key, and any member takes any record; poll then returns nothing. The call
-                that creates a group fixes its order. If you omit it, a broker from at takes the
-                order of the group, and "key" for a new group. Other brokers take "partition".
+                that creates a group fixes its order. If you omit it, a group keeps its order. A new
+                group then gets "key" with a broker from at, and otherwise "partition".
             start: where a new group begins: "oldest", "end" or a time; see seek_to. None means at
                 the earliest record that is not in the history.
 
