@@ -91,7 +91,7 @@ func retriesByTime(t *testing.T, w *world) {
 			require.Equal(t, 1, must(b.Redeliver(topic, "g", event.Deliveries(must(b.Failures(topic, "g"))))))
 		}
 		time.Sleep(100 * time.Millisecond)
-		service.Drain(t.Context())
+		require.NoError(t, service.Drain(t.Context()))
 	}
 	require.NoError(t, b.Close())
 }

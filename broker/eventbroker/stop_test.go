@@ -40,8 +40,9 @@ func openPipeline(t *testing.T, orders, mails string) *pipeline {
 	p := &pipeline{orders: open(t, orders, o), mails: open(t, mails, o)}
 	must(p.orders.CreateWith("orders", event.CreateOptions{Groups: []string{"billing"}}))
 	must(p.mails.CreateWith("mails", event.CreateOptions{Groups: []string{"mail"}}))
-	must(p.orders.SendMany(t.Context(), "orders", make([]event.ProducerRecord, pipelineWorkers), event.SendManyOptions{}))
-	must(p.mails.SendMany(t.Context(), "mails", make([]event.ProducerRecord, pipelineWorkers), event.SendManyOptions{}))
+	records := make([]event.ProducerRecord, pipelineWorkers)
+	must(p.orders.SendMany(t.Context(), "orders", records, event.SendManyOptions{}))
+	must(p.mails.SendMany(t.Context(), "mails", records, event.SendManyOptions{}))
 	return p
 }
 
@@ -52,7 +53,8 @@ func (p *pipeline) start() {
 	p.billing = must(p.orders.Serve("orders", "billing", func(_ context.Context, r *event.HeldRecord) (err error) {
 		began <- struct{}{}
 		if ctx := context.Background(); r.Offset%2 == 0 {
-			_, err = p.mails.SendMany(ctx, "mails", make([]event.ProducerRecord, 1), event.SendManyOptions{Timeout: time.Hour})
+			o := event.SendManyOptions{Timeout: time.Hour}
+			_, err = p.mails.SendMany(ctx, "mails", make([]event.ProducerRecord, 1), o)
 		} else {
 			_, err = p.mails.Send(ctx, "mails", "", untilRoom)
 		}
@@ -281,8 +283,8 @@ func TestPubSubClose_EndsAWaitForRoom(t *testing.T) {
 			p := openPipeline(t, "memory:", "memory:")
 			attempts := make(chan int, 1)
 			for i := range 2 {
-				o := pubsub.Options{Dispatcher: pubsub.Lanes, MaxAttempts: 1, Journal: must(disk.Open(path, disk.Options{}))}
-				events := must(pubsub.New(o))
+				journal := must(disk.Open(path, disk.Options{}))
+				events := must(pubsub.New(pubsub.Options{Dispatcher: pubsub.Lanes, MaxAttempts: 1, Journal: journal}))
 				must(events.CreateTopic("t"))
 				require.NoError(t, events.Subscribe("t", "s", func(ctx context.Context, m pubsub.Message) error {
 					attempts <- m.Attempt
