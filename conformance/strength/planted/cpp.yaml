@@ -252,7 +252,7 @@ bindings/cpp/include/eventbroker/workers.hpp:
   - {what: close_service leaves the work, at: 'current_delivery, «EB_EVENT_UNTIL_CLOSED», -1', to: EB_EVENT_UNTIL_STOPPED}
   - {what: serve_batches drops size, at: '«job_.batches.size».value_or', to: 'std::optional<Integer>()'}
   - {what: serve_batches drops wait, at: '«job_.batches.wait».value_or', to: 'std::optional<Duration>()'}
-  - {what: serve_batches joins before it validates, at: '«new_worker()->batches->next(-1)»', to: 'static_cast<void>(0)'}
+  - {what: serve_batches joins before it validates, at: '«new_worker()->batches->next(-1)»', to: 'false'}
   - {what: on_error gets the failure of a batch, at: 'return «result == EB_EVENT_COUNTED» ||', to: 'result > EB_EVENT_IGNORED'}
 
 bindings/cpp/include/eventbroker/service.hpp:
