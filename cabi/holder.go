@@ -16,14 +16,21 @@ func init() {
 	holder.Register(findDeliveries)
 }
 
-// findDeliveries knows only the calling thread, because pub-sub gives the threads numbers of its own.
+// findDeliveries knows only the calling thread, because pub-sub gives the threads numbers of its own. A handler that
+// moves between threads passes the token of its delivery instead.
 func findDeliveries(thread holder.Thread) (holds []holder.Hold) {
+	var found []*delivery
 	if thread == holder.Current() {
-		for _, d := range insideHandler.of(int64(C.shim_pubsub_thread())) {
-			d.mu.Lock()
-			holds = append(holds, d.current.Hold())
-			d.mu.Unlock()
+		found = insideHandler.of(int64(C.shim_pubsub_thread()))
+	} else if e := handles.get(uint64(thread)); e != nil {
+		if d, isToken := e.value.(*delivery); isToken {
+			found = append(found, d)
 		}
+	}
+	for _, d := range found {
+		d.mu.Lock()
+		holds = append(holds, d.current.Hold())
+		d.mu.Unlock()
 	}
 	return holds
 }

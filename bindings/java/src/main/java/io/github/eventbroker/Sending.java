@@ -4,6 +4,7 @@ import io.github.eventbroker.EventBroker.Position;
 import java.lang.ref.Reference;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * Implements the methods that send, once for positions and receipts.
@@ -111,12 +112,14 @@ record Sending<T>(Factory<T> factory) {
             FrameReader in = c.read();
             return FrameReader.repeat(c.eventSenderStopReceipts(c.output(), count), () -> readReceipt(in));
         };
-        long sender = broker.call(Handle.numberFrom(start));
+        Supplier<Long> begin = () -> broker.call(Handle.numberFrom(start));
+        long sender = Subscriptions.mayHoldCarriers() ? Wait.offCarrier(begin) : begin.get();
         Throwable failure = null;
         try {
             long thread = Caller.numberOf(Thread.currentThread());
             if (thread != 0) { // the sender follows only the platform thread that has started it
                 Call.run(sender, c -> c.eventSenderFollow(thread));
+                Subscriptions.follow(sender);
             }
             Wait.forRoom(sender, deadline);
         } catch (InterruptedException _) {

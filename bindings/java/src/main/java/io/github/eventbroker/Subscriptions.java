@@ -39,6 +39,7 @@ final class Subscriptions {
         Throwable thrown; // what the handler has thrown, or null
         Delivery next; // what the last confirmation has taken, until its handler is called
         volatile boolean dropped;
+        Slot outer; // on a virtual thread, the drain whose handler has called this drain; may be null
 
         /** Begins a delivery, which has failed unless its handler says otherwise. */
         void begin() {
@@ -54,6 +55,10 @@ final class Subscriptions {
 
     // Whether the thread is in a handler. The library cannot tell that for a virtual thread.
     private static final ThreadLocal<Boolean> INSIDE_HANDLER = ThreadLocal.withInitial(() -> false);
+
+    // The library takes the carrier of a virtual thread for the holder of its delivery.
+    private static final ThreadLocal<Slot> VIRTUAL_DRAIN = new ThreadLocal<>();
+    private static final AtomicInteger VIRTUAL_DRAINS = new AtomicInteger();
 
     private final Handle broker;
     private final boolean lanes;
@@ -78,6 +83,21 @@ final class Subscriptions {
 
     static boolean isInsideHandler() {
         return INSIDE_HANDLER.get();
+    }
+
+    /** Returns whether the library may take a carrier for the thread of a handler. */
+    static boolean mayHoldCarriers() {
+        return VIRTUAL_DRAINS.get() > 0;
+    }
+
+    /** Makes close end the wait of the sender, if this virtual thread is in a handler. */
+    static void follow(long sender) {
+        for (Slot slot = VIRTUAL_DRAIN.get(); slot != null; slot = slot.outer) {
+            long token = slot.token;
+            if (token != 0) {
+                Call.run(sender, c -> c.eventSenderFollow(token));
+            }
+        }
     }
 
     /** Starts the threads of the pool, if the broker has a pool. */
@@ -132,11 +152,26 @@ final class Subscriptions {
             slots.add(slot);
             settleDropped();
             slot.walk = broker.call(Handle.numberFrom(c -> c.pubsubDrain(c.output())));
-            return slot.walk == 0 ? 0 : drain(slot);
+            if (slot.walk == 0) {
+                return 0;
+            }
+            return Thread.currentThread().isVirtual() ? drainOnVirtualThread(slot) : drain(slot);
         } finally {
             slot.dropped = true;
             settleDropped();
             Reference.reachabilityFence(broker);
+        }
+    }
+
+    private int drainOnVirtualThread(Slot slot) {
+        slot.outer = VIRTUAL_DRAIN.get();
+        VIRTUAL_DRAINS.incrementAndGet();
+        try {
+            VIRTUAL_DRAIN.set(slot);
+            return drain(slot);
+        } finally {
+            VIRTUAL_DRAINS.decrementAndGet();
+            VIRTUAL_DRAIN.set(slot.outer);
         }
     }
 

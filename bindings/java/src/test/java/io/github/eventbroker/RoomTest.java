@@ -16,7 +16,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -107,9 +106,11 @@ class RoomTest {
         }
     }
 
-    @Test
-    void closingAPubSubEndsTheWaitsOfItsHandlers() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void closingAPubSubEndsTheWaitsOfItsHandlers(boolean virtual) throws Exception {
         open(new EventBroker(1));
+        var unrelated = new ArrayList<Threads.Task<?>>();
         var closings = new ArrayList<Threads.Task<?>>();
         for (var dispatcher : PubSub.Dispatcher.values()) {
             var pubsub = new PubSub(new PubSubOptions().dispatcher(dispatcher));
@@ -117,14 +118,20 @@ class RoomTest {
             pubsub.subscribe("t", "s", (_, _) -> send() != null);
             pubsub.publish("t", "a");
             if (dispatcher == PubSub.Dispatcher.SYNCHRONOUS) {
-                closings.add(start(false, pubsub::drain));
+                closings.add(start(virtual, pubsub::drain));
             }
             sending.acquire();
+            for (int i = 0; i < 20; i++) { // some of these threads get the carrier of the drain
+                unrelated.add(start(true, () -> broker.send("full", "c", new SendOptions(), HANG_LIMIT))
+                        .parked());
+            }
             closings.add(start(true, Executors.callable(pubsub::close)));
         }
         for (var closing : closings) {
             closing.result();
         }
         assertEquals(3, refused.get());
+        unrelated.forEach(sender ->
+                assertInstanceOf(InterruptedException.class, sender.interrupt().failure()));
     }
 }
