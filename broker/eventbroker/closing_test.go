@@ -244,3 +244,31 @@ func TestClose_EndsTheWaitOfABatch(t *testing.T) {
 		assert.EqualValues(t, 1, r.handled.Load())
 	})
 }
+
+// Deferred calls and destructors close the last stage first.
+func TestClose_OfAServiceWaitsForTheEarlierStage(t *testing.T) {
+	withEachOrder(t, func(t *testing.T, r *closingRig) {
+		first := must(r.Serve("a", "g", func(context.Context, *event.HeldRecord) error {
+			time.Sleep(900 * time.Millisecond)
+			return r.send("b", 1)
+		}, event.ServeOptions{Order: r.order}))
+		var handled atomic.Int64
+		last := must(r.Serve("b", "g", func(context.Context, *event.HeldRecord) error {
+			handled.Add(1)
+			return nil
+		}, event.ServeOptions{Order: r.order}))
+		require.NoError(t, r.send("a", 100))
+		require.NoError(t, errors.Join(last.Close(), first.Close()))
+		assert.EqualValues(t, 100, handled.Load())
+	})
+}
+
+func TestClose_OfAServiceWaitsASecondForUnrelatedWork(t *testing.T) {
+	withEachOrder(t, func(t *testing.T, r *closingRig) {
+		r.serve("a", succeed)
+		require.NoError(t, r.send("a", 1))
+		began := time.Now()
+		require.NoError(t, r.serve("b", succeed).Close())
+		assert.InDelta(t, time.Second, time.Since(began), float64(100*time.Millisecond))
+	})
+}

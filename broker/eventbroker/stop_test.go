@@ -276,6 +276,19 @@ func TestDrain_GivesUpInACycle(t *testing.T) {
 	})
 }
 
+// The handler that would make room waits for the drain.
+func TestDrain_GivesUpIfOnlyItsCallerCouldMakeRoom(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		p := openPipeline(t, "memory:", "memory:")
+		must(p.mails.DeleteGroup("mails", "mail"))
+		p.start()
+		err := p.mails.Consume(t.Context(), "mails", "mail", func(context.Context, *event.HeldRecord) error {
+			return p.billing.Drain(context.Background())
+		}, event.ConsumeOptions{Order: event.ByPartition})
+		assert.ErrorContains(t, err, "room that nobody makes")
+	})
+}
+
 func TestPubSubClose_EndsAWaitForRoom(t *testing.T) {
 	for _, passesContext := range []bool{false, true} {
 		path := filepath.Join(t.TempDir(), "events.db")

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/holder"
@@ -45,8 +46,19 @@ func (c Closing) Wait(ctx context.Context, limited bool, closer Thread) {
 		s.StopBy(c.caller, limited)
 	}
 	for _, s := range c.services {
-		s.StopAndWait(ctx, limited, c.caller)
+		c.awaitStop(ctx, s, limited)
 	}
+}
+
+// awaitStop also returns if [Service.Close] comes meanwhile, because the workers can then finish no record.
+func (c Closing) awaitStop(ctx context.Context, s *Service, limited bool) {
+	ctx, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+	go func() {
+		s.state.await(ctx, func() bool { return s.state.life.closed })
+		cancel(ErrAbandoned)
+	}()
+	s.StopAndWait(ctx, limited, c.caller)
 }
 
 // finishWork returns when the services have handled what can run now.
@@ -68,10 +80,14 @@ func (c Closing) finishWork(ctx context.Context, closer Thread) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	go func() {
-		awaitStall(ctx, c.services, false)
+		awaitStall(ctx, c.services, c.caller.Thread, false)
 		cancel()
 	}()
 	work := &lastWork{services: c.services, closer: closer, ends: map[string][]int64{}, seen: map[groupOffset]int64{}}
+	work.all = append(live.list(func(s *Service) bool {
+		isOther := !slices.Contains(c.services, s) && s != c.caller.Service
+		return isOther && s.group.Broker == c.services[0].group.Broker && !s.options.Loop
+	}), c.services...)
 	defer closings.add(work)()
 	work.await(ctx)
 }
@@ -90,6 +106,11 @@ type FinishingMember interface {
 type lastWork struct {
 	services []*Service
 	closer   Thread
+
+	// all also has the broker's other services, which may be earlier stages of a pipeline. Their work is not owed,
+	// because it may wait for the closer. But what their handlers send to the services is owed.
+	all []*Service
+	fed atomic.Bool // an owed handler has sent to the services since the last look
 
 	seen map[groupOffset]int64 // the first delivery that await has seen of each record
 
@@ -135,7 +156,8 @@ func (w *lastWork) await(ctx context.Context) {
 
 // look reports whether a service has work, and whether any of that is owed. It also returns the ends of all partitions.
 func (w *lastWork) look() (hasWork, isOwed bool, ends []int64) {
-	for _, s := range w.services {
+	isOwed = w.fed.Swap(false)
+	for _, s := range w.all {
 		m, isInMemory := s.member.(FinishingMember)
 		if !isInMemory || s.state.isStopping() {
 			continue
@@ -150,7 +172,7 @@ func (w *lastWork) look() (hasWork, isOwed bool, ends []int64) {
 		ends = append(ends, own...)
 		for _, r := range append(records, held...) {
 			hasWork = true
-			isOwed = (!w.isRepeated(s, &r) && w.owes(s, &r)) || isOwed
+			isOwed = (slices.Contains(w.services, s) && !w.isRepeated(s, &r) && w.owes(s, &r)) || isOwed
 		}
 	}
 	return hasWork, isOwed, ends
@@ -176,16 +198,23 @@ func (w *lastWork) owes(s *Service, r *Record) bool {
 
 // noteSend precedes a send to the topic. Unless an owed handler makes it, the topic's later records are not owed.
 func (w *lastWork) noteSend(ctx context.Context, b any, topic string) {
-	i := slices.IndexFunc(w.services, func(s *Service) bool { return s.group.Broker == b && s.group.Topic == topic })
+	i := slices.IndexFunc(w.all, func(s *Service) bool { return s.group.Broker == b && s.group.Topic == topic })
 	if i < 0 {
 		return
 	}
-	s := w.services[i]
+	s := w.all[i]
 	w.mu.Lock()
 	_, hasEnds := w.ends[s.group.Topic]
 	w.mu.Unlock()
 	m, isInMemory := s.member.(FinishingMember)
-	if isInMemory && !hasEnds && !w.isOwedHandler(Thread(holder.Of(ctx))) {
+	if !isInMemory || hasEnds {
+		return
+	}
+	if w.isOwedHandler(Thread(holder.Of(ctx))) {
+		if slices.Contains(w.services, s) {
+			w.fed.Store(true)
+		}
+	} else {
 		_, ends := m.Runnable()
 		w.mu.Lock()
 		defer w.mu.Unlock()
@@ -196,7 +225,7 @@ func (w *lastWork) noteSend(ctx context.Context, b any, topic string) {
 // isOwedHandler reports whether the thread runs a handler whose record was sent in time. The closer's thread can only
 // send if it runs an event loop. Its tasks cannot be told apart here, and some of them are handlers.
 func (w *lastWork) isOwedHandler(thread Thread) bool {
-	return thread == w.closer || slices.ContainsFunc(w.services, func(s *Service) bool {
+	return thread == w.closer || slices.ContainsFunc(w.all, func(s *Service) bool {
 		s.state.mu.Lock()
 		held := s.state.holdings.held.of(thread)
 		s.state.mu.Unlock()

@@ -369,3 +369,17 @@ func TestWaitEnd_WaitsForTheLeaveAndTheLog(t *testing.T) {
 		assert.Len(t, r.StopAndWait(expired(), true, Caller{}).Late, 2, "now the caller is late, too")
 	})
 }
+
+// SV-41. A binding closes the handle of a service whose workers cannot go on.
+func TestClosing_EndsIfTheServiceIsClosedMeanwhile(t *testing.T) {
+	withRig(t, Options{}, func(t *testing.T, r rig) {
+		r.begin()
+		result := start(func() bool {
+			NewClosing(r.Service, Caller{}).Wait(t.Context(), false, 0)
+			return true
+		})
+		assert.True(t, waitsStill(result))
+		r.Close()
+		assert.False(t, waitsStill(result))
+	})
+}

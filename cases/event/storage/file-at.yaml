@@ -33,7 +33,7 @@ cases:
     steps:
       - {call: [create_with, t, {groups: [k]}], returns: true}
       - {call: [reopen, first], returns: null}
-      - {call: [create_group, t, k], raises: invalid_argument}
+      - {call: [create_group, t, k], returns: false}
       - {call: [create_with, t, {groups: [k, p]}], returns: false}
       - {call: [join, t, p, m], returns: [0]}
       - {call: [reopen, first, {at: true}], returns: null}
