@@ -2,6 +2,7 @@ package event
 
 import (
 	"context"
+	"time"
 
 	"github.com/eventbroker/eventbroker/broker/event/service"
 	"github.com/eventbroker/eventbroker/broker/notice"
@@ -44,8 +45,8 @@ func (b *Broker) CloseWithWarning() (*notice.Entry, error) {
 
 var _ service.FinishingMember = (*serviceMember)(nil)
 
-func (m *serviceMember) Runnable() (records []service.Record, ends []int64) {
-	found, ends := m.consumer.local.Runnable()
+func (m *serviceMember) Runnable(horizon time.Duration) (records []service.Record, ends []int64) {
+	found, ends := m.consumer.local.Runnable(horizon)
 	records = make([]service.Record, len(found))
 	for i := range found {
 		copyRecord(&records[i], &found[i])

@@ -33,8 +33,8 @@ type roomWait struct {
 }
 
 // watchWait returns the sender. If that waits for room, the result follows the calling thread.
-func (t *Topic) watchWait(ctx context.Context, s queuedSender) queuedSender {
-	if s.Done() == nil {
+func (t *Topic) watchWait(ctx context.Context, s queuedSender, timeout time.Duration) queuedSender {
+	if s.Done() == nil || timeout == 0 {
 		return s
 	}
 	// The C interface reuses the memory of the name.
@@ -52,11 +52,11 @@ func (w *roomWait) follow(thread holder.Thread) {
 		return
 	}
 	w.holds = append(w.holds, holds...)
-	wait := &service.RoomWait{Thread: service.Thread(thread), Topic: w.topic, Broker: serviceBroker{w.broker}}
+	wait := &service.RoomWait{Topic: w.topic, Broker: serviceBroker{w.broker}, Done: w.Done()}
 	if w.broker.remote != nil {
 		wait.HomeID = w.broker.remote.HomeID()
 	}
-	w.cleanUps = append(w.cleanUps, wait.Begin())
+	w.cleanUps = append(w.cleanUps, wait.Begin(service.Thread(thread)))
 	for _, h := range holds {
 		forget := context.AfterFunc(h.Stopping, w.cutShort)
 		w.cleanUps = append(w.cleanUps, func() { forget() })
@@ -91,7 +91,9 @@ func (w *roomWait) stop(isCutShort bool) {
 	w.receipts, w.err = w.queuedSender.Stop()
 	if isCutShort && w.err != nil {
 		for _, h := range w.holds {
-			h.GiveBack()
+			if h.Stopping.Err() != nil { // a handler may outlast a loop that it runs
+				h.GiveBack()
+			}
 		}
 		if errors.Is(w.err, broker.ErrFull) {
 			w.err = fmt.Errorf("%w; a stop has ended the wait, and has given back the handler's record", w.err)

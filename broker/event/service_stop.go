@@ -29,7 +29,7 @@ func (s *Service) Stop(ctx context.Context) (late []*HeldRecord) {
 //
 // Drain always stops the service, and fails if records are left. The error matches [broker.ErrTimedOut] if ctx has
 // ended, the service was stopped, full dead letters block all records, or a handler or callback has called Drain.
-// Without an end of ctx, Drain also gives up if a handler waits for room that nobody makes. If the service has failed,
+// Without a deadline, Drain also gives up if a handler waits for room that nobody makes. If the service has failed,
 // the error is that of [Service.Wait], or [broker.ErrDamaged] if damage holds up all records. A topic or group that was
 // deleted before the call is no failure.
 func (s *Service) Drain(ctx context.Context) error {
@@ -54,8 +54,8 @@ func (s *Service) stopIfInHandler(ctx context.Context) service.Caller {
 // handlers on which an earlier Stop has given up. It always returns nil.
 //
 // In memory, the service first handles all that can run now: the records that were sent before the call, and what
-// their handlers send. Close does not wait for delays, back-offs or a paused group, or for room that nobody makes. In a
-// file or on a cluster, the records that wait stay in the group.
+// their handlers send. Retries get as long again, but at least a second. Close does not wait for delays or a paused
+// group, or for room that nobody makes. In a file or on a cluster, the records that wait stay in the group.
 func (s *Service) Close() error {
 	ctx := context.Background()
 	caller := s.stopIfInHandler(ctx)

@@ -257,6 +257,7 @@ func TestClose_OfAServiceWaitsForTheEarlierStage(t *testing.T) {
 			handled.Add(1)
 			return nil
 		}, event.ServeOptions{Order: r.order}))
+		must(r.Serve("b", "other", succeeds, event.ServeOptions{}))
 		require.NoError(t, r.send("a", 100))
 		require.NoError(t, errors.Join(last.Close(), first.Close()))
 		assert.EqualValues(t, 100, handled.Load())
@@ -270,5 +271,62 @@ func TestClose_OfAServiceWaitsASecondForUnrelatedWork(t *testing.T) {
 		began := time.Now()
 		require.NoError(t, r.serve("b", succeed).Close())
 		assert.InDelta(t, time.Second, time.Since(began), float64(100*time.Millisecond))
+	})
+}
+
+func TestClose_HandlesWhatUnknownThreadsHaveSentUntilTheyEnd(t *testing.T) {
+	withEachOrder(t, func(t *testing.T, r *closingRig) {
+		r.serve("a", func(*event.HeldRecord) error {
+			result := make(chan error)
+			go func() { result <- r.send("b", 10) }()
+			return <-result
+		})
+		r.serve("b", succeed)
+		require.NoError(t, r.send("a", 3))
+		r.close(t)
+		assert.EqualValues(t, 3+30, r.handled.Load())
+	})
+}
+
+func TestClose_LetsAShortBackoffEnd(t *testing.T) {
+	withEachOrder(t, func(t *testing.T, r *closingRig) {
+		must(r.Serve("a", "g", func(_ context.Context, record *event.HeldRecord) error {
+			if record.Offset == 0 && record.Attempt < 3 {
+				return assert.AnError
+			}
+			time.Sleep(time.Duration(record.Offset) * time.Minute)
+			r.handled.Add(1)
+			return nil
+		}, event.ServeOptions{Order: r.order}))
+		require.NoError(t, r.send("a", 10))
+		r.close(t)
+		assert.EqualValues(t, 10, r.handled.Load())
+	})
+}
+
+func TestClose_IsNotHeldByAHandlerThatSendsAndReleases(t *testing.T) {
+	withEachOrder(t, func(t *testing.T, r *closingRig) {
+		r.serve("a", func(record *event.HeldRecord) error {
+			err := r.send("b", 1)
+			if r.handled.Load() < 100 {
+				record.Release(0)
+			}
+			return err
+		})
+		must(r.Serve("b", "g", succeeds, event.ServeOptions{}))
+		require.NoError(t, r.send("a", 1))
+		assert.Less(t, r.close(t), 10*time.Minute)
+	})
+}
+
+func TestClose_OfAStoppedServiceWaitsForNoOther(t *testing.T) {
+	withEachOrder(t, func(t *testing.T, r *closingRig) {
+		r.serve("a", succeed)
+		require.NoError(t, r.send("a", 1))
+		stopped := r.serve("b", succeed)
+		stopped.Stop(t.Context())
+		began := time.Now()
+		require.NoError(t, stopped.Close())
+		assert.Zero(t, time.Since(began))
 	})
 }

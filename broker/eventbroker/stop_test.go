@@ -187,7 +187,7 @@ func TestStop_EndsTheWaitsOfOtherCodeOfTheService(t *testing.T) {
 			go func() { ended <- p.orders.Consume(ctx, "orders", "billing", handler, event.ConsumeOptions{}) }()
 			return func() {
 				cancel()
-				<-ended
+				assert.NoError(t, <-ended)
 			}
 		},
 	} {
@@ -215,7 +215,7 @@ func TestDrainAndClose_GiveUpIfNobodyMakesRoom(t *testing.T) {
 		p := openPipeline(t, "memory:", "memory:")
 		p.start()
 		began := time.Now()
-		err := p.billing.Drain(context.Background())
+		err := p.billing.Drain(t.Context())
 		require.ErrorIs(t, err, broker.ErrTimedOut)
 		require.ErrorContains(t, err, "left 4 records")
 		require.ErrorContains(t, err, "room that nobody makes")
@@ -273,6 +273,65 @@ func TestDrain_GivesUpInACycle(t *testing.T) {
 		}
 		forward("a", "b")
 		assert.ErrorContains(t, forward("b", "a").Drain(context.Background()), "room that nobody makes")
+	})
+}
+
+// A send that outlasts its handler says nothing about the later handlers of that worker.
+func TestClose_IsNotMisledByAnEarlierWait(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		p := openPipeline(t, "memory:", "memory:")
+		s := must(p.orders.Serve("orders", "billing", func(_ context.Context, r *event.HeldRecord) error {
+			if r.Offset == 0 {
+				sender := must(must(p.mails.Topic("mails")).StartSend("", event.SendOptions{}))
+				t.Cleanup(func() { _, _ = sender.Stop() })
+				return nil
+			}
+			time.Sleep(time.Minute)
+			return nil
+		}, event.ServeOptions{}))
+		require.NoError(t, s.Close())
+		assert.Zero(t, must(p.orders.Inspect("orders")).Groups[0].Lag)
+	})
+}
+
+func TestClose_GivesUpBesideABusyService(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		p := openPipeline(t, "memory:", "memory:")
+		p.start()
+		must(p.orders.Create("busy", 1))
+		must(p.orders.Publish("busy", 0, ""))
+		must(p.orders.Serve("busy", "g", func(_ context.Context, r *event.HeldRecord) error {
+			time.Sleep(time.Second)
+			if r.Attempt < 100 {
+				r.RetryAfter(0)
+			}
+			return nil
+		}, event.ServeOptions{}))
+		began := time.Now()
+		require.NoError(t, p.orders.Close())
+		assert.Less(t, time.Since(began), 15*time.Second)
+	})
+}
+
+func TestStop_OfAnInnerLoopLeavesTheHandlerItsRecord(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		p := openPipeline(t, "memory:", "memory:")
+		must(p.orders.Create("outer", 1))
+		must(p.orders.Publish("outer", 0, ""))
+		s := must(p.orders.Serve("outer", "g", func(ctx context.Context, r *event.HeldRecord) error {
+			ctx, cancel := context.WithTimeout(ctx, time.Second)
+			defer cancel()
+			assert.NoError(t, p.orders.Consume(ctx, "orders", "billing", func(context.Context, *event.HeldRecord) error {
+				_, err := p.mails.Send(context.Background(), "mails", "", untilRoom)
+				return err
+			}, event.ConsumeOptions{}))
+			assert.False(t, r.Revoked())
+			return nil
+		}, event.ServeOptions{}))
+		limited, cancel := context.WithTimeout(t.Context(), time.Minute)
+		defer cancel()
+		require.NoError(t, s.Drain(limited))
+		p.checkUnchanged(t)
 	})
 }
 

@@ -1,10 +1,6 @@
 package service
 
-import (
-	"maps"
-	"slices"
-	"sync"
-)
+import "sync"
 
 // live has the services and loops of the process that have joined, until none of the user's code runs in them. Unlike
 // families, it keeps a service that has left without its handlers, because a later stop waits for these again.
@@ -29,10 +25,15 @@ func (set *liveSet) remove(st *state) {
 }
 
 // list returns the services that match. The function must take no lock.
-func (set *liveSet) list(matches func(*Service) bool) []*Service {
+func (set *liveSet) list(matches func(*Service) bool) (found []*Service) {
 	set.mu.Lock()
 	defer set.mu.Unlock()
-	return slices.DeleteFunc(slices.Collect(maps.Values(set.all)), func(s *Service) bool { return !matches(s) })
+	for _, s := range set.all {
+		if matches(s) {
+			found = append(found, s)
+		}
+	}
+	return found
 }
 
 // mayHold returns the services in which the thread may hold a record, or run a callback.

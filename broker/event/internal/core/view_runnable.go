@@ -2,13 +2,15 @@ package core
 
 import (
 	"math"
+	"time"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 )
 
 // Runnable returns the member's records in flight and, for each partition, those that it could take next, which have no
-// delivery (SV-41). It also returns the next offset of each partition. The broker must be in memory.
-func (c *Consumer) Runnable() (records []base.ConsumerRecord, ends []int64) {
+// delivery (SV-41). If there are none, but a back-off ends within the horizon, one record without an attempt stands for
+// that. It also returns the next offset of each partition. The broker must be in memory.
+func (c *Consumer) Runnable(horizon time.Duration) (records []base.ConsumerRecord, ends []int64) {
 	t, m, err := c.lockMember(nil)
 	if err != nil {
 		return nil, nil
@@ -24,10 +26,25 @@ func (c *Consumer) Runnable() (records []base.ConsumerRecord, ends []int64) {
 	} else {
 		records = t.runnableByPartition(m, now)
 	}
-	if len(records) == 0 && t.readyAt(m, now) <= now { // a retry or a delayed record is due
+	// A delayed record counts only when it is due, because periodic jobs would never end.
+	if len(records) == 0 && (t.readyAt(m, now) <= now || t.retriesAt(m, now) <= now+horizon.Milliseconds()) {
 		records = append(records, base.ConsumerRecord{Offset: math.MaxInt64})
 	}
 	return records, ends
+}
+
+// retriesAt returns when the first back-off of the member's records ends, or [base.Never].
+func (t *topicState) retriesAt(m *member, now int64) int64 {
+	switch {
+	case m.group.isPaused():
+	case m.group.keys != nil:
+		return m.group.keys.readyAt()
+	default:
+		if _, left := t.available(m, now); left > 0 {
+			return now + left
+		}
+	}
+	return base.Never
 }
 
 func (k *keyState) runnable(m *member) (records []base.ConsumerRecord) {

@@ -20,6 +20,8 @@ import java.util.concurrent.Future;
 final class HandlerResult {
     // Types for work that has not run, or that only its own library can wait for. Names need no dependency.
     private static final Set<String> UNFINISHED_TYPES = Set.of(
+            "java.lang.Runnable",
+            "java.util.concurrent.Callable",
             "java.util.stream.BaseStream",
             "java.util.concurrent.Flow$Publisher",
             "org.reactivestreams.Publisher",

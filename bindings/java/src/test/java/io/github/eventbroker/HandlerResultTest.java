@@ -116,6 +116,8 @@ class HandlerResultTest {
                 arguments(Optional.of(failedFuture(down)), "IOException: down"),
                 arguments(Stream.of(1).map(n -> n), "whose work may not have run; finish the work in the handler"),
                 arguments(completedFuture(IntStream.of(1)), "whose work may not have run"),
+                arguments(new Thread(), "whose work may not have run"),
+                arguments((Callable<Integer>) () -> 1, "whose work may not have run"),
                 arguments(publisher, "whose work may not have run"));
     }
 

@@ -1,0 +1,214 @@
+package service
+
+import (
+	"context"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/eventbroker/eventbroker/broker/holder"
+)
+
+// A FinishingMember is a [Member] of a broker in memory.
+type FinishingMember interface {
+	Member
+	// Runnable returns the member's records in flight and, for each partition, those that it could take next, which
+	// have no delivery. All lack their payloads. A record without an attempt stands for a back-off that ends within the
+	// horizon. At the same instant, ends had the next offset of each partition.
+	Runnable(horizon time.Duration) (records []Record, ends []int64)
+}
+
+// lastWork is the work of a closing. Some of it is *owed*: the first attempts of the records that were sent before the
+// closing, or by the handlers of such records. The rest, such as retries and the records of a thread that goes on
+// sending, may never end. So it gets only as much time as the owed work has taken, but at least leastGrace.
+//
+// That time also lets a short back-off end. Otherwise one failure would drop the rest of its key or its batch.
+//
+// Any send that is not known to be owed gives its topic a *cut-off*. But that sender may be a thread that a handler has
+// started. So the cut-off is lifted if the sends end.
+type lastWork struct {
+	services []*Service
+	closer   Thread
+
+	// all also has the broker's other services, which may be earlier stages of a pipeline. Their work is not owed,
+	// because it may wait for the closer. But what their handlers send to the services is owed.
+	all []*Service
+
+	stalls stallWatch
+
+	mu      sync.Mutex
+	cutOffs map[string]*cutOff    // by topic
+	seen    map[groupOffset]int64 // the first delivery that the closing has seen of each record
+	isFed   bool                  // an owed handler has sent to the services since the last look
+}
+
+type cutOff struct {
+	ends    []int64   // of the partitions; the records from there on are not owed
+	last    []int64   // the ends at the last look
+	changed time.Time // when a look has last found other ends
+}
+
+type groupOffset struct {
+	topic, group string
+	partition    int
+	offset       int64
+}
+
+const (
+	leastGrace = time.Second
+
+	// A closing polls, so that handling a record pays nothing for it.
+	shortestPoll = 100 * time.Microsecond
+	longestPoll  = 20 * time.Millisecond
+)
+
+func newLastWork(c Closing, closer Thread) *lastWork {
+	b := c.services[0].group.Broker
+	return &lastWork{
+		services: c.services,
+		closer:   closer,
+		all: live.list(func(s *Service) bool {
+			return s.group.Broker == b && !s.options.Loop && s != c.caller.Service
+		}),
+		stalls:  stallWatch{services: c.services, caller: c.caller.Thread},
+		cutOffs: map[string]*cutOff{},
+		seen:    map[groupOffset]int64{},
+	}
+}
+
+func (w *lastWork) await(ctx context.Context) {
+	began := time.Now()
+	var owedFor, checkedAt time.Duration
+	var lastEnds []int64
+	for ctx.Err() == nil && slices.ContainsFunc(w.services, (*Service).Running) {
+		hasWork, isOwed, ends := w.look(owedFor + max(owedFor, leastGrace) - time.Since(began))
+		// A handler may have sent to a topic and finished, both after the look at that topic.
+		if !hasWork && slices.Equal(ends, lastEnds) {
+			return
+		}
+		lastEnds = ends
+		elapsed := time.Since(began)
+		if isOwed {
+			owedFor = elapsed
+		}
+		if grace := max(owedFor, leastGrace); elapsed > owedFor+grace && !w.liftCutOffs(grace/2) {
+			return
+		}
+		if elapsed >= checkedAt+stallInterval {
+			checkedAt = elapsed
+			w.stalls.check()
+		}
+		if hasWork {
+			sleep(ctx, min(max(elapsed/8, shortestPoll), longestPoll))
+		}
+	}
+}
+
+// look reports whether a service has work, and whether any of that is owed. It also returns the ends of all partitions.
+func (w *lastWork) look(horizon time.Duration) (hasWork, isOwed bool, ends []int64) {
+	for _, s := range w.all {
+		records, own := w.runnable(s, horizon)
+		ends = append(ends, own...)
+		hasWork = hasWork || len(records) > 0
+		isClosing := len(records) > 0 && slices.Contains(w.services, s)
+		w.mu.Lock()
+		for i := range records {
+			isOwed = (w.owes(s, &records[i]) && isClosing) || isOwed
+		}
+		if c := w.cutOffs[s.group.Topic]; c != nil && own != nil && !slices.Equal(c.last, own) {
+			c.last, c.changed = own, time.Now()
+		}
+		isOwed, w.isFed = isOwed || w.isFed, false
+		w.mu.Unlock()
+	}
+	return hasWork, isOwed, ends
+}
+
+// runnable is [FinishingMember.Runnable], with the records of all handlers that are not stalled. It returns nothing for
+// a service that has stopped.
+func (w *lastWork) runnable(s *Service, horizon time.Duration) (records []Record, ends []int64) {
+	m, isInMemory := s.member.(FinishingMember)
+	if !isInMemory || s.state.isStopping() {
+		return nil, nil
+	}
+	var held []Record // a handler may have settled its record, and still send
+	stalled := map[int64]bool{}
+	freeWorkers := s.options.Workers
+	s.state.mu.Lock()
+	for _, d := range s.state.holdings.held {
+		held = append(held, d.Record)
+		if stalled[d.Delivery] = w.stalls.has(d); stalled[d.Delivery] && d.head() == d {
+			freeWorkers--
+		}
+	}
+	s.state.mu.Unlock()
+	records, ends = m.Runnable(horizon)
+	return slices.DeleteFunc(append(records, held...), func(r Record) bool {
+		return stalled[r.Delivery] || freeWorkers <= 0
+	}), ends
+}
+
+// owes reports whether the record is owed. A release counts no attempt, so it also notes the delivery, to find a handler
+// that releases its record for ever. The caller holds the lock.
+func (w *lastWork) owes(s *Service, r *Record) bool {
+	at := groupOffset{s.group.Topic, s.group.Name, r.Partition, r.Offset}
+	first, wasSeen := w.seen[at]
+	if !wasSeen && r.Delivery != 0 {
+		w.seen[at] = r.Delivery
+	}
+	c := w.cutOffs[s.group.Topic]
+	isLate := c != nil && r.Partition < len(c.ends) && r.Offset >= c.ends[r.Partition]
+	return r.Attempt == 1 && !isLate && (!wasSeen || first == r.Delivery)
+}
+
+// liftCutOffs removes the cut-offs of the topics that have got no record for this long. It reports whether there were any.
+func (w *lastWork) liftCutOffs(quiet time.Duration) (hasLifted bool) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	for topic, c := range w.cutOffs {
+		if time.Since(c.changed) >= quiet {
+			delete(w.cutOffs, topic)
+			hasLifted = true
+		}
+	}
+	return hasLifted
+}
+
+// noteSend precedes a send to the topic.
+func (w *lastWork) noteSend(ctx context.Context, b any, topic string) {
+	serves := func(s *Service) bool { return s.group.Broker == b && s.group.Topic == topic && !s.state.isStopping() }
+	i := slices.IndexFunc(w.all, serves)
+	w.mu.Lock()
+	hasCutOff := w.cutOffs[topic] != nil
+	w.mu.Unlock()
+	if i < 0 || hasCutOff {
+		return
+	}
+	if w.isOwedHandler(Thread(holder.Of(ctx))) {
+		w.mu.Lock()
+		defer w.mu.Unlock()
+		w.isFed = w.isFed || slices.ContainsFunc(w.services, serves)
+		return
+	}
+	if _, ends := w.all[i].member.(FinishingMember).Runnable(0); ends != nil {
+		w.mu.Lock()
+		defer w.mu.Unlock()
+		w.cutOffs[w.all[i].group.Topic] = &cutOff{ends: ends, changed: time.Now()}
+	}
+}
+
+// isOwedHandler reports whether the thread runs the handler of an owed record. The closer's thread can only send if it
+// runs an event loop. Its tasks cannot be told apart here, and some of them are handlers.
+func (w *lastWork) isOwedHandler(thread Thread) bool {
+	return thread == w.closer || slices.ContainsFunc(w.all, func(s *Service) bool {
+		if s.threads.Load()&thread.bit() == 0 {
+			return false
+		}
+		s.state.mu.Lock()
+		held := s.state.holdings.held.of(thread)
+		s.state.mu.Unlock()
+		w.mu.Lock()
+		defer w.mu.Unlock()
+		return slices.ContainsFunc(held, func(d *Delivery) bool { return w.owes(s, &d.Record) })
+	})
+}
