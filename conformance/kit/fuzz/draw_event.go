@@ -45,6 +45,8 @@ func eventOp(d drawer, e *model.Event, op string) string {
 		return pick(d, "resume", "resume", "next_at", "poll", "is_paused")
 	case anyGroup(e, hasBackoffs) && d.oneIn(12):
 		return pick(d, "retry_now", "retry_record_now", "retry_record_now")
+	case len(crowdedPlaces(e)) > 0 && d.oneIn(4):
+		return "reject_id"
 	case usesHistory(e) && d.oneIn(2):
 		return historyOp(d, e)
 	case usesIDs(e) && d.oneIn(3):
