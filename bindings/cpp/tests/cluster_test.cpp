@@ -117,20 +117,17 @@ TEST(Connect, Errors) {
     const int held = socket(AF_INET, SOCK_STREAM, 0); // refuses connections, because it does not listen
     ASSERT_EQ(bind(held, reinterpret_cast<sockaddr *>(&address), size), 0);
     ASSERT_EQ(getsockname(held, reinterpret_cast<sockaddr *>(&address), &size), 0);
-    const std::string url = "127.0.0.1:" + std::to_string(ntohs(address.sin_port)) + "?color=red";
+    const std::string url = "127.0.0.1:" + std::to_string(ntohs(address.sin_port));
     ConnectOptions options;
     const auto connect = [&] { return EventBroker::connect(url, "n", 1, options); };
-    std::stringbuf log;
-    std::streambuf *const original = std::cerr.rdbuf(&log);
     auto cause = unreachable_error("").cause();
     try {
         connect();
     } catch (const unreachable_error &error) {
         cause = error.cause();
     }
-    std::cerr.rdbuf(original);
     EXPECT_EQ(cause, unreachable_error::Cause::no_server);
-    EXPECT_NE(log.str().find("ignored"), std::string::npos);
+    EXPECT_TRUE(refuses("url", [&] { return EventBroker::connect(url + "?color=red", "n", 1, options); }));
     options.ca = "missing";
     EXPECT_TRUE(refuses("ca", connect));
     options.timeout = 0ms;
@@ -159,6 +156,14 @@ TEST_F(Cluster, AConnectionAdoptsTheOptions) {
     adopting.close();
     kill(other, SIGKILL);
     waitpid(other, nullptr, 0);
+}
+
+TEST_F(Cluster, ConnectLogsItsWarning) {
+    std::stringbuf log;
+    std::streambuf *const original = std::cerr.rdbuf(&log);
+    EXPECT_NO_THROW(EventBroker::connect(url + "," + url, "n", 1));
+    std::cerr.rdbuf(original);
+    EXPECT_NE(log.str().find("runs alone"), std::string::npos);
 }
 
 TEST_F(Cluster, AReplacedLogEndsServicesAndLoops) {

@@ -75,7 +75,7 @@ bindings/java/src/main/java/io/github/eventbroker/ConnectOptions.java:
   - {what: connect drops ca, after: 'long write(', at: 'c.copy("ca", «ca»)', to: 'null', test: OptionsTest#connect}
   - {what: connect takes key for certificate, after: 'long write(', at: 'c.copy("certificate", «certificate»)', to: key, test: OptionsTest#connect}
   - {what: connect takes certificate for key, after: 'long write(', at: 'c.copy("key", «key»)', to: certificate, test: OptionsTest#connect}
-  - {what: connect drops log, after: 'long write(', at: '«c.log(null)»', to: 0L, test: ConnectTest#aWarningIsLogged}
+  - {what: connect drops log, after: 'long write(', at: '«c.log(null)»', to: 0L, test: ClusterTest#aWarningIsLogged}
   - {what: connect ignores the option capacity, at: '«capacityPerPartition != 0»', to: 'false', test: ConnectTest#onlyAtTakesTheCapacityAsAnOption}
   - {what: at drops capacity, after: 'long writeForAt(', at: '«capacityPerPartition»', to: '0'}
   - {what: at drops max_payload, after: 'long writeForAt(', at: '«limits.maxPayload»', to: '0'}

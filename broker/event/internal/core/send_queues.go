@@ -44,17 +44,6 @@ func (q *senderQueues) remove(s *Sender) {
 	s.element = nil
 }
 
-// sorted returns all senders in the order in which they came.
-func (q *senderQueues) sorted() (all []*Sender) {
-	for _, queue := range q.byPartition {
-		for e := queue.Front(); e != nil; e = e.Next() {
-			all = append(all, e.Value.(*Sender))
-		}
-	}
-	slices.SortFunc(all, compareSenders)
-	return all
-}
-
 // dequeueAll ends the wait of all senders, because the topic does not exist any more.
 func (q *senderQueues) dequeueAll() {
 	for _, queue := range q.byPartition {

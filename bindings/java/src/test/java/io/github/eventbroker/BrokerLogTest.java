@@ -45,7 +45,7 @@ class BrokerLogTest {
     @Test
     void anEntryNeedsNoFurtherCall(@TempDir Path folder) throws Exception {
         try (var warnings = new Warnings()) {
-            try (var _ = meetDamage(folder.resolve("{0}%s"))) {
+            try (var _ = meetDamage(Files.createFile(folder.resolve("{0}%s")))) {
                 var entry = warnings.await(DAMAGE);
                 assertEquals(Level.SEVERE, entry.getLevel());
                 assertTrue(entry.getMessage().contains("{0}%s"), entry.getMessage());

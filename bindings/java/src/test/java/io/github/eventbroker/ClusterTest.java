@@ -114,6 +114,14 @@ class ClusterTest {
     }
 
     @Test
+    void aWarningIsLogged() {
+        try (var warnings = new Warnings()) {
+            EventBroker.connect(url + "," + url, "n", 1, options).close();
+            assertEquals(1, warnings.with("runs alone").size());
+        }
+    }
+
+    @Test
     void connectionsShareTheBrokers() throws Exception {
         var sending = start(true, () -> broker.send("t", "b", new SendOptions(), HANG_LIMIT));
         try (var other = EventBroker.connect(url, "n", 1, options)) {

@@ -59,10 +59,7 @@ class ConnectTest {
     }
 
     @Test
-    void aWarningIsLogged() {
-        try (var warnings = new Warnings()) {
-            assertThrows(UnreachableException.class, () -> EventBroker.connectExisting(url + "?color=red", "n"));
-            assertEquals(1, warnings.with("ignored").size());
-        }
+    void aQueryIsRefused() {
+        assertThrows(IllegalArgumentException.class, () -> EventBroker.connectExisting(url + "?color=red", "n"));
     }
 }
