@@ -330,3 +330,20 @@ func TestClose_OfAStoppedServiceWaitsForNoOther(t *testing.T) {
 		assert.Zero(t, time.Since(began))
 	})
 }
+
+// A closing sees only a few of so many records, so it cannot tell from their deliveries that they come back.
+func TestClose_IsNotHeldByAnOutage(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		b := open(t, "memory:", eventbroker.Options{})
+		must(b.Create("t", 1))
+		must(b.SendMany(t.Context(), "t", make([]event.ProducerRecord, 1000), event.SendManyOptions{}))
+		must(b.Serve("t", "g", func(_ context.Context, r *event.HeldRecord) error {
+			time.Sleep(time.Millisecond)
+			r.RetryAfter(500 * time.Millisecond)
+			return nil
+		}, event.ServeOptions{}))
+		began := time.Now()
+		require.NoError(t, b.Close())
+		assert.Less(t, time.Since(began), 4*time.Second)
+	})
+}

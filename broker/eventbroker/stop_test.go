@@ -226,6 +226,12 @@ func TestDrainAndClose_GiveUpIfNobodyMakesRoom(t *testing.T) {
 		require.NoError(t, p.billing.Close())
 		p.checkUnchanged(t)
 
+		require.NoError(t, must(p.orders.Serve("orders", "billing", func(ctx context.Context, _ *event.HeldRecord) error {
+			_, err := p.mails.Send(ctx, "mails", "", untilRoom)
+			return err
+		}, event.ServeOptions{})).Close(), "the other records wait for the only worker")
+		p.checkUnchanged(t)
+
 		p.start()
 		limited, cancel := context.WithTimeout(t.Context(), time.Minute)
 		defer cancel()

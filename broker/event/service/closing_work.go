@@ -59,7 +59,6 @@ const (
 
 	// A closing polls, so that handling a record pays nothing for it.
 	shortestPoll = 100 * time.Microsecond
-	longestPoll  = 20 * time.Millisecond
 )
 
 func newLastWork(c Closing, closer Thread) *lastWork {
@@ -99,7 +98,7 @@ func (w *lastWork) await(ctx context.Context) {
 			w.stalls.check()
 		}
 		if hasWork {
-			sleep(ctx, min(max(elapsed/8, shortestPoll), longestPoll))
+			sleep(ctx, min(max(elapsed/64, shortestPoll), stallInterval))
 		}
 	}
 }
