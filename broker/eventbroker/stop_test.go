@@ -65,6 +65,11 @@ func (p *pipeline) start() {
 	}
 }
 
+func (p *pipeline) sendMail(context.Context, *event.HeldRecord) error {
+	_, err := p.mails.Send(context.Background(), "mails", "", untilRoom)
+	return err
+}
+
 // checkUnchanged checks that the orders still wait without a failed attempt, and that mails has kept its limit.
 func (p *pipeline) checkUnchanged(t *testing.T) {
 	group := must(p.orders.Inspect("orders")).Groups[0]
@@ -226,10 +231,8 @@ func TestDrainAndClose_GiveUpIfNobodyMakesRoom(t *testing.T) {
 		require.NoError(t, p.billing.Close())
 		p.checkUnchanged(t)
 
-		require.NoError(t, must(p.orders.Serve("orders", "billing", func(ctx context.Context, _ *event.HeldRecord) error {
-			_, err := p.mails.Send(ctx, "mails", "", untilRoom)
-			return err
-		}, event.ServeOptions{})).Close(), "the other records wait for the only worker")
+		alone := must(p.orders.Serve("orders", "billing", p.sendMail, event.ServeOptions{}))
+		require.NoError(t, alone.Close(), "the other records wait for the only worker")
 		p.checkUnchanged(t)
 
 		p.start()
@@ -327,10 +330,7 @@ func TestStop_OfAnInnerLoopLeavesTheHandlerItsRecord(t *testing.T) {
 		s := must(p.orders.Serve("outer", "g", func(ctx context.Context, r *event.HeldRecord) error {
 			ctx, cancel := context.WithTimeout(ctx, time.Second)
 			defer cancel()
-			assert.NoError(t, p.orders.Consume(ctx, "orders", "billing", func(context.Context, *event.HeldRecord) error {
-				_, err := p.mails.Send(context.Background(), "mails", "", untilRoom)
-				return err
-			}, event.ConsumeOptions{}))
+			assert.NoError(t, p.orders.Consume(ctx, "orders", "billing", p.sendMail, event.ConsumeOptions{}))
 			assert.False(t, r.Revoked())
 			return nil
 		}, event.ServeOptions{}))

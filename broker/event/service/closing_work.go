@@ -147,8 +147,8 @@ func (w *lastWork) runnable(s *Service, horizon time.Duration) (records []Record
 	}), ends
 }
 
-// owes reports whether the record is owed. A release counts no attempt, so it also notes the delivery, to find a handler
-// that releases its record for ever. The caller holds the lock.
+// owes reports whether the record is owed. A release counts no attempt, so it also notes the delivery, to find a
+// handler that releases its record for ever. The caller holds the lock.
 func (w *lastWork) owes(s *Service, r *Record) bool {
 	at := groupOffset{s.group.Topic, s.group.Name, r.Partition, r.Offset}
 	first, wasSeen := w.seen[at]
@@ -160,7 +160,8 @@ func (w *lastWork) owes(s *Service, r *Record) bool {
 	return r.Attempt == 1 && !isLate && (!wasSeen || first == r.Delivery)
 }
 
-// liftCutOffs removes the cut-offs of the topics that have got no record for this long. It reports whether there were any.
+// liftCutOffs removes the cut-offs of the topics that have got no record for this long. It reports whether it has
+// removed any.
 func (w *lastWork) liftCutOffs(quiet time.Duration) (hasLifted bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
