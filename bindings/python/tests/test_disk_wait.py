@@ -45,11 +45,13 @@ def broker(path: Path) -> Iterator[EventBroker]:
 def holding_the_disk() -> Iterator[list[Any]]:
     """Keep each wait for the disk from beginning until the block ends. Yield these waits."""
     held: list[Any] = []
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(DiskWait, "_begin", lambda *arguments: held.append(arguments))
-        yield held
-    for arguments in held:
-        DiskWait._begin(*arguments)
+    try:
+        with pytest.MonkeyPatch.context() as patch:
+            patch.setattr(DiskWait, "_begin", lambda *arguments: held.append(arguments))
+            yield held
+    finally:  # a round that ends early still awaits its sends
+        for arguments in held:
+            DiskWait._begin(*arguments)
 
 
 async def turns() -> None:
