@@ -161,7 +161,7 @@ TEST_F(Cluster, AConnectionAdoptsTheOptions) {
 TEST_F(Cluster, ConnectLogsItsWarning) {
     std::stringbuf log;
     std::streambuf *const original = std::cerr.rdbuf(&log);
-    EXPECT_NO_THROW(EventBroker::connect(url + "," + url, "n", 1));
+    EXPECT_NO_THROW(EventBroker::connect(url + "," + url, "n", 2));
     std::cerr.rdbuf(original);
     EXPECT_NE(log.str().find("runs alone"), std::string::npos);
 }
