@@ -75,7 +75,8 @@ def _get_encoder() -> Callable[[object], str]:
     public = json.JSONEncoder(ensure_ascii=False, allow_nan=False, separators=(",", ":"))
     internal: Any = json.encoder
     # After default and the encoder of a str: indent, two separators, sort_keys, skipkeys, allow_nan
-    options = (public.default, internal.encode_basestring, None, ":", ",", False, False, False)
+    nan = public.allow_nan
+    options = (public.default, internal.encode_basestring, None, ":", ",", False, False, nan)
 
     def encode_directly(value: object) -> str:
         return "".join(internal.c_make_encoder({}, *options)(value, 0))
