@@ -331,7 +331,7 @@ func TestClose_OfAStoppedServiceWaitsForNoOther(t *testing.T) {
 	})
 }
 
-// A closing sees only a few of so many records, so it cannot tell from their deliveries that they come back.
+// The closing's polls miss most of these deliveries. So only a record's attempt shows that it has come back.
 func TestClose_IsNotHeldByAnOutage(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		b := open(t, "memory:", eventbroker.Options{})

@@ -201,12 +201,10 @@ func (w *lastWork) noteSend(ctx context.Context, b any, topic string) {
 // runs an event loop. Its tasks cannot be told apart here, and some of them are handlers.
 func (w *lastWork) isOwedHandler(thread Thread) bool {
 	return thread == w.closer || slices.ContainsFunc(w.all, func(s *Service) bool {
-		if s.threads.Load()&thread.bit() == 0 {
+		held := s.heldBy(thread)
+		if len(held) == 0 {
 			return false
 		}
-		s.state.mu.Lock()
-		held := s.state.holdings.held.of(thread)
-		s.state.mu.Unlock()
 		w.mu.Lock()
 		defer w.mu.Unlock()
 		return slices.ContainsFunc(held, func(d *Delivery) bool { return w.owes(s, &d.Record) })

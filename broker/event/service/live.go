@@ -38,5 +38,5 @@ func (set *liveSet) list(matches func(*Service) bool) (found []*Service) {
 
 // mayHold returns the services in which the thread may hold a record, or run a callback.
 func (set *liveSet) mayHold(thread Thread) []*Service {
-	return set.list(func(s *Service) bool { return s.threads.Load()&thread.bit() != 0 })
+	return set.list(func(s *Service) bool { return s.mayHold(thread) })
 }

@@ -17,7 +17,7 @@ const (
 	stallInterval = time.Second
 )
 
-const errStalled holdup = "a handler waits for room that nobody makes"
+const errStalled earlyEnd = "a handler waits for room that nobody makes"
 
 // A Broker is the broker of a send that waits for room. It is equal to the Group.Broker of its services.
 type Broker interface {
@@ -47,9 +47,7 @@ var roomWaits sync.Map
 func (w *RoomWait) Begin(thread Thread) (end func()) {
 	var held deliveries // and not the thread, because a send may outlast its handler
 	for _, s := range live.mayHold(thread) {
-		s.state.mu.Lock()
-		held = append(held, s.state.holdings.held.of(thread)...)
-		s.state.mu.Unlock()
+		held = append(held, s.heldBy(thread)...)
 	}
 	roomWaits.Store(w, held)
 	return func() { roomWaits.Delete(w) }

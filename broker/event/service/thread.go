@@ -12,6 +12,29 @@ func (t Thread) bit() uint64 { return 1 << (uint64(t) * 0x9e3779b97f4a7c15 >> 58
 // Thread returns the thread that holds the record.
 func (d *Delivery) Thread() Thread { return d.thread }
 
+// of returns the deliveries that the thread holds.
+func (list deliveries) of(thread Thread) (found deliveries) {
+	for _, d := range list {
+		if d.thread == thread {
+			found = append(found, d)
+		}
+	}
+	return found
+}
+
+// mayHold reports whether the thread may hold a record of the service, or run its callback. It needs no lock.
+func (s *Service) mayHold(thread Thread) bool { return s.threads.Load()&thread.bit() != 0 }
+
+// heldBy takes the lock, and returns the records that the thread holds.
+func (s *Service) heldBy(thread Thread) deliveries {
+	if !s.mayHold(thread) {
+		return nil
+	}
+	s.state.mu.Lock()
+	defer s.state.mu.Unlock()
+	return s.state.holdings.held.of(thread)
+}
+
 // A holding is a record that a thread holds for another service.
 type holding struct {
 	service  *Service
@@ -21,16 +44,11 @@ type holding struct {
 // heldBy returns the records that the thread holds in these services. It skips the service except.
 func (family *siblings) heldBy(thread Thread, except *Service) (found []holding) {
 	for _, other := range *family.list.Load() {
-		if other == except || other.threads.Load()&thread.bit() == 0 {
-			continue
-		}
-		other.state.mu.Lock()
-		for _, d := range other.state.holdings.held {
-			if d.thread == thread {
+		if other != except {
+			for _, d := range other.heldBy(thread) {
 				found = append(found, holding{other, d})
 			}
 		}
-		other.state.mu.Unlock()
 	}
 	return found
 }
