@@ -77,11 +77,13 @@ static void *watch(void *unused) {
     return unused;
 }
 
-_Atomic pid_t shim_watched_process;
-
 static void start_watch(void) {
+#ifdef __linux__
     if (shim_start_thread(watch))
-        shim_watched_process = getpid();
+        shim_accept_stops();
+#else
+    shim_start_thread(watch);
+#endif
 }
 
 void shim_adapt_handlers(void) {

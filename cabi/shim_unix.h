@@ -27,9 +27,6 @@ int shim_needs_signal_stack(int signal);
 /* Adds SA_ONSTACK to the signal handlers that need it, at most once per tick of a coarse clock. */
 void shim_adapt_handlers(void);
 
-/* The process in which shim_adapt_handlers has started its thread, or 0. */
-extern _Atomic pid_t shim_watched_process;
-
 /* Returns the signals that end shim_sleep: SIGINT and SIGTERM, unless they are blocked or ignored. */
 sigset_t shim_ending_signals(void);
 
@@ -37,7 +34,17 @@ sigset_t shim_ending_signals(void);
 /* Gives the calling thread a stack in Go that has room for signal handlers. */
 void shim_prepare_thread(void);
 
-/* Waits at most a second for stops from other threads, and carries them out. */
+/* Reports whether a signal handler has interrupted a call of this thread. Ask before SHIM_ENTER. */
+static inline int shim_interrupts_call(void) { return shim_calls > 0; }
+
+/* Runs the stop on the thread that serves stops, or on the calling thread if the process has no such thread. Returns
+ * the status of the stop, or EB_OK if the caller could not wait for it. */
+typedef int64_t shim_stop_function(uint64_t handle);
+int64_t shim_request_stop(shim_stop_function *stop, uint64_t handle);
+
+/* Call shim_accept_stops when a thread has started that repeats shim_serve_stops. That function waits at most a second
+ * for requests, and carries them out. */
+void shim_accept_stops(void);
 void shim_serve_stops(void);
 
 /* The system's pthread_create. Within the library, that name is for the threads of Go. */
