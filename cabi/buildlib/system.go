@@ -19,7 +19,10 @@ type system struct {
 	prepare func(sources, work string, goFlags []string) (string, error)
 }
 
-const soname = "libeventbroker.so.2"
+const (
+	soname = "libeventbroker.so.2"
+	dll    = "eventbroker-2.dll"
+)
 
 func findSystem(name, processor string) (system, error) {
 	switch {
@@ -35,7 +38,7 @@ func findSystem(name, processor string) (system, error) {
 		}, nil
 	case name == "windows" && processor == "amd64":
 		return system{
-			library: "eventbroker-2.dll", companions: []string{"eventbroker.lib", "eventbroker.def"}, strips: true,
+			library: dll, companions: []string{"eventbroker.lib", "eventbroker.def"}, strips: true,
 			prepare: prepareWindows, getCompiler: "install MinGW-w64, because Go cannot use Microsoft's compiler",
 		}, nil
 	}
@@ -80,7 +83,7 @@ func prepareWindows(sources, work string, goFlags []string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	definition := "LIBRARY eventbroker-2.dll\nEXPORTS\n"
+	definition := "LIBRARY " + dll + "\nEXPORTS\n"
 	for _, symbol := range strings.Fields(string(symbols)) {
 		if name, _, isFunction := strings.Cut(symbol, "@"); isFunction {
 			definition += name + "\n"

@@ -4,7 +4,7 @@ option(EVENTBROKER_LIBRARY_ASAN "the library was built with -asan" OFF)
 
 add_executable(deliberate "${CMAKE_CURRENT_LIST_DIR}/deliberate.c")
 target_include_directories(deliberate PRIVATE "${CMAKE_CURRENT_LIST_DIR}/..")
-target_link_libraries(deliberate PRIVATE "${EVENTBROKER_LIBRARY_DIR}/libeventbroker.so.2" Threads::Threads)
+target_link_libraries(deliberate PRIVATE "${EVENTBROKER_LIBRARY_DIR}/${library_name}" Threads::Threads)
 
 # reports(FAULT REPORT): passes if the output of the program matches the report.
 function(reports fault report)
