@@ -1,5 +1,8 @@
 package main
 
+// #include "eventbroker.h"
+import "C"
+
 import (
 	"context"
 	"sync"
@@ -10,7 +13,7 @@ import (
 
 // A handleTable maps handles to entries. A handle consists of the sign bit, which is 0,
 // the bits connected and inFile, the two callBits, which only callers set, a generation (27 bits)
-// and a slot (the lower 32 bits, from 1).
+// and a slot (the lower 32 bits, from firstSlot).
 // When a handle is closed, its slot is used again with the next generation, so
 // that the old handle remains invalid.
 type handleTable struct {
@@ -49,6 +52,10 @@ func (e *entry) checkOpen() error {
 	return nil
 }
 
+// firstSlot differs in each major version, because the libraries of two major versions can be in one process.
+// Each then refuses the handles of the other. Version 1 counts from 1.
+const firstSlot = C.EB_ABI_MAJOR << 28
+
 const (
 	lastGeneration = 1<<27 - 1
 	connected      = 1 << 62 // EB_CONNECTED
@@ -69,7 +76,7 @@ func newHandleTable() *handleTable {
 // get returns the entry, or nil if the handle is closed or never existed.
 func (t *handleTable) get(handle uint64) *entry {
 	slots := *t.slots.Load()
-	slot := handle&0xffffffff - 1 // wraps around for handle 0 and is then out of range
+	slot := handle&0xffffffff - firstSlot // a lower number wraps around, and is then out of range
 	if slot >= uint64(len(slots)) {
 		return nil
 	}
@@ -109,7 +116,7 @@ func (t *handleTable) store(e *entry) uint64 {
 	}
 	slot := t.free[len(t.free)-1]
 	t.free = t.free[:len(t.free)-1]
-	e.handle |= e.broker&(connected|inFile) | uint64(t.generations[slot])<<32 | uint64(slot+1)
+	e.handle |= e.broker&(connected|inFile) | uint64(t.generations[slot])<<32 | uint64(firstSlot+slot)
 	if e.broker == 0 {
 		e.broker = e.handle
 	}
@@ -126,7 +133,7 @@ func (t *handleTable) remove(handle uint64) *entry {
 	if e == nil {
 		return nil
 	}
-	slot := uint32(handle - 1)
+	slot := uint32(handle - firstSlot)
 	(*t.slots.Load())[slot].Store(nil)
 	if e.close != nil {
 		e.close()

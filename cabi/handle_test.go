@@ -16,10 +16,21 @@ func TestHandles_AreLargeAndPositive(t *testing.T) {
 		assert.Positive(t, int64(h))
 		require.NotNil(t, table.get(h))
 	}
-	for _, h := range []uint64{0, 1, 2, 1 << 32, 1 << 40, 1<<32 | 101, 1<<64 - 1} {
+	for _, h := range []uint64{0, 1, 2, 1 << 32, 1 << 40, 1<<32 | (firstSlot + 100), 1<<64 - 1} {
 		assert.Nil(t, table.get(h), "%#x", h)
 	}
 	assert.Len(t, table.all(), 100)
+}
+
+func TestHandles_OfOtherMajorVersionsAreRefused(t *testing.T) {
+	const ofVersion1, ofNextVersion = 1<<32 | 1, 1<<32 | (firstSlot + 1<<28) // their first handles
+	table := newHandleTable()
+	for i := range uint64(100) {
+		require.NotNil(t, table.get(table.add("x")))
+		assert.Nil(t, table.get(ofVersion1+i))
+		assert.Nil(t, table.remove(ofVersion1+i))
+		assert.Nil(t, table.get(ofNextVersion+i))
+	}
 }
 
 func TestHandles_ReuseSlot(t *testing.T) {
@@ -37,7 +48,7 @@ func TestHandles_ReuseSlot(t *testing.T) {
 func TestHandles_LastGeneration(t *testing.T) {
 	table := newHandleTable()
 	h := table.add("x")
-	table.generations[uint32(h)-1] = lastGeneration
+	table.generations[uint32(h)-firstSlot] = lastGeneration
 	table.remove(h)
 	assert.NotEqual(t, uint32(h), uint32(table.add("y")))
 }

@@ -11,7 +11,7 @@ static void slots(void) {
     for (int i = 0; i < 20000; i++) {
         uint64_t topic = topic_of(broker);
         uint64_t consumer = consumer_of(topic);
-        CHECK((uint32_t)topic <= 16 && (uint32_t)consumer <= 16);
+        CHECK((uint32_t)(topic - broker) < 16 && (uint32_t)(consumer - broker) < 16);
         CHECK_EQ(eb_event_topic_close(old_topic), EB_OK);
         CHECK_EQ(eb_event_consumer_close(old_consumer), EB_OK);
         CHECK_EQ(eb_event_topic_publish(old_topic, 0, S("x")), EB_CLOSED);
