@@ -107,12 +107,12 @@ func (p *Publisher) send(topic string, batch []*message.Message) error {
 			records[i].Key = p.config.Key(topic, m)
 		}
 	}
-	sender, err := p.broker.StartSendManyWithin(topic, records, roomTimeout)
+	sender, err := p.broker.StartSendMany(topic, records, roomTimeout)
 	if err != nil {
 		return err
 	}
 	ended := waitForRoom(sender, batch)
-	_, err = sender.StopWithReceipts()
+	_, err = sender.Stop()
 	if ended != nil && errors.Is(err, broker.ErrFull) {
 		return fmt.Errorf("%w: %w", ended, err)
 	}

@@ -66,7 +66,7 @@ func (s *Subscriber) SubscribeInitialize(topic string) error {
 	if _, err := s.broker.CreateWith(topic, event.CreateOptions{}); err != nil {
 		return err
 	}
-	_, err := s.broker.CreateGroupAt(topic, s.config.Group, event.Oldest, s.config.Serve.Order)
+	_, err := s.broker.CreateGroup(topic, s.config.Group, event.Oldest, s.config.Serve.Order)
 	return err
 }
 

@@ -104,7 +104,7 @@ func TestAnswerDeadline_HoldsForAStopThatCannotLeave(t *testing.T) {
 		b, c := w.connect(Options{})
 		must(b.CreateGroup("t", "g"))
 		must(b.PublishMany("t", make([]event.Message, 2)))
-		s := must(must(b.Topic("t")).StartSend("", event.SendOptions{ID: "a", Partition: new(0)}))
+		s := must(b.StartSend("t", "", event.SendOptions{ID: "a", Partition: new(0)}, event.Forever))
 		must(b.Seek("t", "g", 0, 1))
 		require.NoError(t, s.Wait(t.Context()))
 		c.cut.Store(true)
@@ -122,7 +122,7 @@ func TestAnswerDeadline_HoldsForADelayedRecord(t *testing.T) {
 		c.dropsAnswers.Store(true)
 		time.AfterFunc(10*time.Minute, func() { c.dropsAnswers.Store(false) })
 		o := event.SendOptions{ID: "a", Delay: time.Hour, Timeout: time.Hour}
-		receipt, err := b.SendWithReceipt(t.Context(), "t", "", o)
+		receipt, err := b.Send(t.Context(), "t", "", o)
 		require.NoError(t, err)
 		assert.False(t, receipt.Duplicate)
 		assert.Equal(t, 1, must(b.Inspect("t")).Delayed)

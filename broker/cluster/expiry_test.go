@@ -112,11 +112,11 @@ func TestSendMany_AWaitBehindABatchMakesFewCalls(t *testing.T) {
 		b, _ := w.connect(Options{})
 		must(b.Publish("t", 0, ""))
 		result := waitWithPair(t, b, 500*time.Millisecond)
-		behind := must(must(b.Topic("t")).StartSendMany(pair))
+		behind := must(b.StartSendMany("t", pair, event.Forever))
 		before := w.entryCount()
 		assert.ErrorIs(t, <-result, broker.ErrFull)
 		time.Sleep(2 * time.Second)
-		assert.ErrorIs(t, errorOf(behind.StopMany()), broker.ErrFull)
+		assert.ErrorIs(t, errorOf(behind.Stop()), broker.ErrFull)
 		w.mu.Lock()
 		defer w.mu.Unlock()
 		var calls []string
@@ -135,16 +135,16 @@ func TestStartSendWithin_EndsWithoutAStop(t *testing.T) {
 		must(b.PublishMany("t", make([]event.Message, 2)))
 		topic := must(b.Topic("t"))
 		o := event.SendOptions{Partition: new(0)}
-		assert.ErrorIs(t, errorOf(topic.StartSendWithin("", o, -time.Second)), broker.ErrInvalidArgument)
-		assert.ErrorIs(t, errorOf(topic.StartSendManyWithin(pair, -time.Second)), broker.ErrInvalidArgument)
+		assert.ErrorIs(t, errorOf(topic.StartSend("", o, -time.Second)), broker.ErrInvalidArgument)
+		assert.ErrorIs(t, errorOf(topic.StartSendMany(pair, -time.Second)), broker.ErrInvalidArgument)
 		for _, timeout := range []time.Duration{0, time.Second} {
-			single := must(topic.StartSendWithin("", o, timeout))
-			batch := must(topic.StartSendManyWithin(pair, timeout))
+			single := must(topic.StartSend("", o, timeout))
+			batch := must(topic.StartSendMany(pair, timeout))
 			time.Sleep(timeout + 2*time.Millisecond)
 			must(b.Topics()) // any call ends the waits
 			for _, s := range []*event.Sender{single, batch} {
 				require.NoError(t, s.Wait(t.Context()))
-				assert.ErrorIs(t, errorOf(s.StopMany()), broker.ErrFull)
+				assert.ErrorIs(t, errorOf(s.Stop()), broker.ErrFull)
 			}
 		}
 	})

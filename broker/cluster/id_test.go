@@ -37,23 +37,23 @@ func forEachSend(t *testing.T, test func(*testing.T, *world, idSend)) {
 			return event.Receipt{}, err
 		}
 		_ = s.Wait(ctx)
-		return only(s.StopWithReceipts())
+		return only(s.Stop())
 	}
 	for name, send := range map[string]idSend{
 		"send": func(to *event.Topic, id string, timeout time.Duration) (event.Receipt, error) {
 			o := event.SendOptions{ID: id, Partition: new(0), Timeout: timeout}
-			return to.SendWithReceipt(context.Background(), "", o)
+			return to.Send(context.Background(), "", o)
 		},
 		"batch": func(to *event.Topic, id string, timeout time.Duration) (event.Receipt, error) {
 			o := event.SendManyOptions{Timeout: timeout}
-			return only(to.SendManyWithReceipts(context.Background(), batch(id), o))
+			return only(to.SendMany(context.Background(), batch(id), o))
 		},
 		"sender": func(to *event.Topic, id string, timeout time.Duration) (event.Receipt, error) {
 			o := event.SendOptions{ID: id, Partition: new(0)}
-			return finish(timeout, func() (*event.Sender, error) { return to.StartSendWithin("", o, timeout) })
+			return finish(timeout, func() (*event.Sender, error) { return to.StartSend("", o, timeout) })
 		},
 		"sender of a batch": func(to *event.Topic, id string, timeout time.Duration) (event.Receipt, error) {
-			return finish(timeout, func() (*event.Sender, error) { return to.StartSendManyWithin(batch(id), timeout) })
+			return finish(timeout, func() (*event.Sender, error) { return to.StartSendMany(batch(id), timeout) })
 		},
 	} {
 		t.Run(name, func(t *testing.T) { inWorld(t, func(t *testing.T, w *world) { test(t, w, send) }) })
@@ -183,7 +183,7 @@ func TestSender_StoppedEarlyDoesNotWaitLonger(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		b, _ := w.connect(Options{})
 		must(b.PublishMany("t", make([]event.Message, 2)))
-		s := must(must(b.Topic("t")).StartSendWithin("", event.SendOptions{ID: "a", Partition: new(0)}, time.Hour))
+		s := must(b.StartSend("t", "", event.SendOptions{ID: "a", Partition: new(0)}, time.Hour))
 		w.down.Store(true)
 		began := time.Now()
 		assert.ErrorIs(t, errorOf(s.Stop()), broker.ErrUnknownOutcome)
@@ -197,7 +197,7 @@ func TestSender_WaitsForALateAnswerInPlaceOfItsStart(t *testing.T) {
 		b, _ := w.connect(Options{})
 		start := func(id string) *event.Sender {
 			began := time.Now()
-			s := must(b.StartSendWithin("t", "", event.SendOptions{ID: id}, event.Forever))
+			s := must(b.StartSend("t", "", event.SendOptions{ID: id}, event.Forever))
 			assert.Equal(t, defaultTimeout, time.Since(began))
 			return s
 		}
@@ -205,7 +205,7 @@ func TestSender_WaitsForALateAnswerInPlaceOfItsStart(t *testing.T) {
 		answered := start("a")
 		w.down.Store(false)
 		require.NoError(t, answered.Wait(t.Context()))
-		assert.Equal(t, []event.Receipt{{}}, must(answered.StopWithReceipts()))
+		assert.Equal(t, []event.Receipt{{}}, must(answered.Stop()))
 
 		w.down.Store(true)
 		stopped := start("b")
@@ -220,7 +220,7 @@ func TestSender_HasItsResultWhenItsWaitEnds(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		b, _ := w.connect(Options{})
 		must(b.PublishMany("t", make([]event.Message, 2)))
-		s := must(b.StartSendWithin("t", "", event.SendOptions{ID: "a", Partition: new(0)}, event.Forever))
+		s := must(b.StartSend("t", "", event.SendOptions{ID: "a", Partition: new(0)}, event.Forever))
 		must(b.CreateGroup("t", "skips"))
 		for _, group := range must(b.Groups("t")) {
 			must(b.Seek("t", group, 0, 1))

@@ -203,7 +203,7 @@ func TestLostPage_IsPassedByASeek(t *testing.T) {
 // The acknowledgements have made the room for later records, and cannot be repeated without the page.
 func TestLostPage_AfterAnswersKeepsAllLaterRecords(t *testing.T) {
 	inPagedTopic(t, func(t *testing.T, w *world, b *event.Broker) {
-		waiting := must(must(b.Topic("t")).StartSend(numbered(5), event.SendOptions{}))
+		waiting := must(b.StartSend("t", numbered(5), event.SendOptions{}, event.Forever))
 		drainNumbered(t, b, 0, 2)
 		must(waiting.Stop())
 		require.Equal(t, int64(6), must(b.Publish("t", 0, numbered(6))))

@@ -173,7 +173,7 @@ func TestRewrite_ShortItemsThatKeepLongOnesCanBeRemoved(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow")
 	}
-	letters := func(b *backlogger) []int64 { return event.Deliveries(must(b.DeadLetters("t", "g"))) }
+	letters := func(b *backlogger) []int64 { return event.Deliveries(must(b.Failures("t", "g"))) }
 	for name, way := range map[string]struct {
 		delay time.Duration
 		free  func(*backlogger)
@@ -269,8 +269,8 @@ func (q *quota) rewriteIDs() *backlogger {
 func TestRewrite_IDsBehindAFailingRecord(t *testing.T) {
 	inSmallQuota(t, 1<<30, func(t *testing.T, q *quota) {
 		b := q.rewriteIDs()
-		assert.True(t, must(b.SendWithReceipt(t.Context(), "t", "", b.options(2500))).Duplicate)
-		assert.False(t, must(b.SendWithReceipt(t.Context(), "t", "", b.options(2501))).Duplicate)
+		assert.True(t, must(b.Send(t.Context(), "t", "", b.options(2500))).Duplicate)
+		assert.False(t, must(b.Send(t.Context(), "t", "", b.options(2501))).Duplicate)
 	})
 }
 

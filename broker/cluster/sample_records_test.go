@@ -69,7 +69,7 @@ func singleRecords(t *testing.T, w *world) {
 	}
 	must(b.SetIDWindow("u", 0))
 	must(b.Redeliver("u", "g", event.Deliveries(must(b.Failures("u", "g")))))
-	require.True(t, must(b.SendWithReceipt(t.Context(), "u", "again", event.SendOptions{ID: "b"})).Duplicate)
+	require.True(t, must(b.Send(t.Context(), "u", "again", event.SendOptions{ID: "b"})).Duplicate)
 	require.NoError(t, b.Close())
 }
 
@@ -127,7 +127,7 @@ func sendsDuringAReplay(t *testing.T, w *world) {
 	must(b.CreateGroup("t", "g"))
 	for n := range 5 {
 		if n == 2 {
-			must(b.CreateGroupAt("t", "replay", event.Oldest))
+			must(b.CreateGroup("t", "replay", event.Oldest))
 		}
 		must(b.Publish("t", 0, fmt.Sprint(n)))
 		must(b.SeekTo("t", "g", event.End))

@@ -161,7 +161,7 @@ func (s *sampleWorker) send(ctx context.Context, n int) {
 			event.SendOptions{Key: key(), NotBefore: time.Now().Add(delay)})
 	case 2:
 		if s.waiting != nil {
-			_, _ = s.waiting.StopMany()
+			_, _ = s.waiting.Stop()
 		}
 		if topic, err := s.Topic("t"); err == nil {
 			s.waiting, _ = topic.StartSendMany(batch)
@@ -235,7 +235,7 @@ func (s *sampleWorker) operate() {
 	case choice < 16:
 		_, _ = s.SeekTo("t", s.group, start)
 	case choice < 17:
-		_, _ = s.CreateGroupAt("t", "late", start)
+		_, _ = s.CreateGroup("t", "late", start)
 	case choice < 18:
 		seek := remote.Seek{To: []remote.SeekTarget{remote.ToEarliest, remote.ToEnd}[s.IntN(2)]}
 		plan, _ := repairer.PlanSeek("t", s.group, seek)
@@ -262,7 +262,7 @@ func waitingSends(t *testing.T, w *world) {
 	link.cut.Store(true)
 	time.Sleep(6 * time.Second)
 	link.cut.Store(false)
-	must(b.CreateGroupAt("t", "g", event.End))
+	must(b.CreateGroup("t", "g", event.End))
 	require.NoError(t, <-unlimited)
 	require.NoError(t, lost.Close())
 	require.NoError(t, b.Close())
@@ -283,7 +283,7 @@ func longHistory(t *testing.T, w *world) {
 	must(b.Send(t.Context(), "t", "later", event.SendOptions{ID: "later", Delay: 5 * time.Second}))
 	must(b.Pause("t", "g"))
 	w.skew.Store(0)
-	must(b.CreateGroupAt("t", "keyed", event.Oldest, event.ByKey))
+	must(b.CreateGroup("t", "keyed", event.Oldest, event.ByKey))
 	must(b.JoinWith("t", "keyed", "m", event.Rules{Order: event.ByKey}))
 	time.Sleep(6 * time.Second)
 	require.NotEmpty(t, must(b.NextAt("t", "keyed", "m", nil, 2, time.Now())).Records)

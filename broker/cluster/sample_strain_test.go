@@ -124,7 +124,7 @@ func givenUpRecords(t *testing.T, w *world) {
 		must(b.SendMany(t.Context(), "t", records, event.SendManyOptions{}))
 	}
 	send(1)
-	must(b.CreateGroupAt("t", "h", event.End))
+	must(b.CreateGroup("t", "h", event.End))
 	must(b.JoinWith("t", "g", "m", byKey))
 	send(6)
 	must(b.Send(t.Context(), "t", "later", event.SendOptions{Delay: time.Hour}))

@@ -124,7 +124,7 @@ func everyOperation(t *testing.T, w *world) {
 	must(b.Send(ctx, "t", "a", options))
 	must(b.PublishMany("t", []event.Message{{Payload: "b"}, {Partition: 1, Payload: "c"}}))
 	require.ErrorIs(t, errorOf(b.Send(ctx, "t", "full", options)), broker.ErrFull)
-	sender := must(must(b.Topic("t")).StartSend("d", options))
+	sender := must(b.StartSend("t", "d", options, event.Forever))
 	r := must(c.Next(ctx, nil, 1)).Records[0]
 	for _, unknown := range []event.Outcome{"", "fail", "timeout", "crash"} {
 		require.Error(t, errorOf(c.Next(ctx, []event.Settlement{r.Settle(unknown)}, 0)))

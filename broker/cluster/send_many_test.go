@@ -24,8 +24,8 @@ func (w *world) entryCount() int {
 
 // startBatch sends two records to partition 0 and one to partition 1.
 func startBatch(b *event.Broker) *event.Sender {
-	return must(must(b.Topic("t")).StartSendMany([]event.ProducerRecord{
-		{Payload: "a", Key: "k", Partition: new(0)}, {Payload: "b", Partition: new(0)}, {Payload: "c"}}))
+	return must(b.StartSendMany("t", []event.ProducerRecord{
+		{Payload: "a", Key: "k", Partition: new(0)}, {Payload: "b", Partition: new(0)}, {Payload: "c"}}, event.Forever))
 }
 
 func TestSendMany_IsOneEntryUnlessItIsLarge(t *testing.T) {
@@ -68,7 +68,7 @@ func TestSendMany_WaitsThroughSnapshots(t *testing.T) {
 		join(b, "m")
 		must(b.PublishMany("t", make([]event.Message, 2)))
 		batch := startBatch(b)
-		behind := must(must(b.Topic("t")).StartSend("d", event.SendOptions{Partition: new(0)}))
+		behind := must(b.StartSend("t", "d", event.SendOptions{Partition: new(0)}, event.Forever))
 		for offset := range int64(2) {
 			require.NoError(t, w.reload())
 			must(b.Seek("t", "g", 0, offset+1))
@@ -76,11 +76,11 @@ func TestSendMany_WaitsThroughSnapshots(t *testing.T) {
 			assert.EqualValues(t, event.Full, must(b.Publish("t", 0, "")))
 		}
 		require.NoError(t, batch.Wait(t.Context()))
-		assert.Equal(t, []event.Position{{Offset: 2}, {Offset: 3}, {Partition: 1}}, must(batch.StopMany()))
+		assert.Equal(t, []event.Position{{Offset: 2}, {Offset: 3}, {Partition: 1}}, must(batch.Stop()))
 		first := must(b.Peek("t", "", 0, 2, 1))[0]
 		assert.Equal(t, "a k", first.Payload+" "+first.Key())
 		assert.WithinDuration(t, time.Now(), first.Time(), time.Second)
-		assert.ErrorIs(t, errorOf(behind.StopMany()), broker.ErrFull)
+		assert.ErrorIs(t, errorOf(behind.Stop()), broker.ErrFull)
 	})
 }
 

@@ -46,7 +46,7 @@ func (c *churn) handle(_ context.Context, r *HeldRecord) error {
 	case 3, 4, 5:
 		time.Sleep(time.Duration(rand.IntN(2000)) * time.Microsecond)
 	case 6:
-		r.Retry()
+		r.RetryBecause("")
 		return nil
 	}
 	c.mu.Lock()

@@ -1,10 +1,13 @@
 package event
 
 import (
+	"cmp"
 	"log/slog"
 
+	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/client"
+	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/notice"
 )
 
@@ -76,4 +79,67 @@ func (b *Broker) CreateWithWarning(topic string, partitionCount int) (bool, *not
 	}
 	isNew, err := b.local.Create(topic, partitionCount)
 	return isNew, nil, err
+}
+
+// A GroupOption is an option of [Broker.CreateGroup]: an [Order] or a [Start].
+type GroupOption = base.GroupOption
+
+// CreateGroup adds one group to a topic that exists, with its own [Order] or [Start]; at most one of each. It returns
+// true, or false if the group exists, which then stays where it is. The topic keeps its records for the group from now
+// on, so call it before you send. With eventbroker.At, a new group is by default ordered [ByKey].
+//
+// A group ordered [ByKey] reads ahead. So without a history, a new group may miss records that such a group has not
+// settled. Every call that creates a group then logs a warning with their number. If the topic has no other group, the
+// records before a start are given up, and a warning counts them.
+//
+// It fails like [Broker.DeleteGroup], and with [broker.ErrInvalidArgument] if the group has another order than the
+// given one, or the start is out of range or in the future.
+func (b *Broker) CreateGroup(topic, group string, options ...GroupOption) (bool, error) {
+	order, start, err := readGroupOptions(options)
+	if err = cmp.Or(b.checkOpen(), err); err != nil {
+		return false, err
+	}
+	added, err := b.createGroup(topic, group, b.orderOfNewGroup(order), start)
+	if order == "" && hasOtherOrder(err) {
+		return false, nil
+	}
+	logTo(b.remote, missedWarning(added.Missed))
+	b.logGivenUp("create_group", topic, group, added.GivenUp)
+	return added.IsNew, err
+}
+
+// readGroupOptions validates the options. start is nil if they have none.
+func readGroupOptions(options []GroupOption) (order Order, start *Start, err error) {
+	var orders, starts int
+	for _, option := range options {
+		switch value := option.(type) {
+		case Order:
+			order = value
+			orders++
+		case Start:
+			start = &value
+			starts++
+		default:
+			return "", nil, base.Invalid("options", "%T is neither an Order nor a Start", option)
+		}
+	}
+	err = cmp.Or(broker.CheckCount("order", orders, 1), broker.CheckCount("start", starts, 1), base.CheckOrder(order))
+	if start != nil {
+		err = cmp.Or(err, checkNotFuture(*start))
+	}
+	return order, start, err
+}
+
+func (b *Broker) createGroup(topic, group string, order Order, start *Start) (base.AddedGroup, error) {
+	call := protocol.Call{Topic: topic, Group: group, Order: order}
+	switch {
+	case start == nil && b.remote != nil:
+		return client.Ask[base.AddedGroup](b.remote, protocol.CreateGroup, call)
+	case start == nil:
+		return b.local.CreateGroup(topic, group, order)
+	case b.remote != nil:
+		call.Offset = int64(*start)
+		return client.Ask[base.AddedGroup](b.remote, protocol.CreateGroupAt, call)
+	}
+	return b.local.CreateGroupAt(topic, group, int64(*start), order)
 }

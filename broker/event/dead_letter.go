@@ -10,23 +10,11 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
 )
 
-// DeadLetters returns the records that workers of the group have rejected or given up, the earliest first, each as it
-// was last delivered. The result is empty if the group does not exist; the first such call logs a warning.
+// Failures returns the group's dead letters with their reasons, the earliest first: the records that its workers have
+// rejected or given up. The result is empty if the group does not exist; the first such call logs a warning.
 //
 // It fails with [broker.ErrInvalidArgument] if the topic does not exist or the name is
 // malformed, and with [broker.ErrClosed] after [Broker.Close].
-func (b *Broker) DeadLetters(topic, group string) ([]ConsumerRecord, error) {
-	return listOfGroup(b, topic, group, func() ([]ConsumerRecord, error) {
-		if b.remote != nil {
-			call := protocol.Call{Topic: topic, Group: group}
-			return client.Ask[[]ConsumerRecord](b.remote, protocol.DeadLetters, call)
-		}
-		return b.local.DeadLetters(topic, group)
-	})
-}
-
-// Failures returns the group's dead letters with their reasons, for example for [Broker.Redeliver]. It has the order
-// and the errors of [Broker.DeadLetters].
 func (b *Broker) Failures(topic, group string) ([]Failure, error) {
 	return listOfGroup(b, topic, group, func() ([]Failure, error) {
 		if b.remote != nil {
@@ -99,15 +87,10 @@ func (b *Broker) inSteps(deliveries []int64, step func([]int64) (int, error)) (f
 }
 
 // Deliveries returns the delivery numbers of dead letters, for [Broker.Redeliver] and [Broker.Discard].
-func Deliveries[Letter ConsumerRecord | Failure](letters []Letter) []int64 {
-	numbers := make([]int64, len(letters))
-	for i := range letters {
-		switch letter := any(&letters[i]).(type) {
-		case *ConsumerRecord:
-			numbers[i] = letter.Delivery
-		case *Failure:
-			numbers[i] = letter.Record.Delivery
-		}
+func Deliveries(failures []Failure) []int64 {
+	numbers := make([]int64, len(failures))
+	for i := range failures {
+		numbers[i] = failures[i].Record.Delivery
 	}
 	return numbers
 }

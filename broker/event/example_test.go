@@ -117,14 +117,14 @@ func ExampleBroker_Send_delay() {
 }
 
 // An ID makes it safe to repeat a send.
-func ExampleBroker_SendWithReceipt() {
+func ExampleBroker_Send() {
 	ctx := context.Background()
 	b, _ := eventbroker.At(ctx, "memory:", eventbroker.Options{})
 	defer b.Close()
 	b.CreateWith("orders", event.CreateOptions{Groups: []string{"billing"}})
 
 	for range 2 {
-		receipt, _ := b.SendWithReceipt(ctx, "orders", "book", event.SendOptions{ID: "order-1"})
+		receipt, _ := b.Send(ctx, "orders", "book", event.SendOptions{ID: "order-1"})
 		fmt.Println("duplicate:", receipt.Duplicate)
 	}
 	// Output:

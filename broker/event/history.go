@@ -12,12 +12,12 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// A Start says where a group reads on: in each partition, at the first record whose time is at least this many
-// milliseconds after 1970 began. A delayed record counts from when it was due. A record from [Broker.Publish] has no
-// time, so it counts from when it was settled, or else from now.
+// A Start is an integer that says where a group reads on: in each partition, at the first record whose time is at least
+// this many milliseconds after 1970 began. A delayed record counts from when it was due. A record from [Broker.Publish]
+// has no time, so it counts from when it was settled, or else from now.
 //
 // A start that is more than a second in the future is an invalid argument. To skip the whole backlog, use [End].
-type Start int64
+type Start = base.Start
 
 // The starts that need no time.
 const (
@@ -37,7 +37,7 @@ func StartAt(t time.Time) Start {
 }
 
 // checkNotFuture leaves the range of the start to the core.
-func (s Start) checkNotFuture() error {
+func checkNotFuture(s Start) error {
 	if s < Oldest || s >= End {
 		return nil
 	}
@@ -66,22 +66,6 @@ func (b *Broker) History(topic string) (History, error) {
 	return inspect.History(&b.local, topic)
 }
 
-// CreateGroupAt is [Broker.CreateGroup] for a group that begins at the start. A group that exists stays where it is, so
-// a program can call it each time it starts. It also fails with [broker.ErrInvalidArgument] if start is out of range or
-// in the future. If the topic has no other group, the records before the start are given up, and a warning counts them.
-func (b *Broker) CreateGroupAt(topic, group string, start Start, order ...Order) (bool, error) {
-	return b.createGroup(topic, group, order, func(wanted Order) (base.AddedGroup, error) {
-		if err := start.checkNotFuture(); err != nil {
-			return base.AddedGroup{}, err
-		}
-		if b.remote != nil {
-			call := protocol.Call{Topic: topic, Group: group, Offset: int64(start), Order: wanted}
-			return client.Ask[base.AddedGroup](b.remote, protocol.CreateGroupAt, call)
-		}
-		return b.local.CreateGroupAt(topic, group, int64(start), wanted)
-	})
-}
-
 // SeekTo is [Broker.Seek] to the start, in all partitions at one instant. It returns the number of records that the
 // group then has not settled.
 //
@@ -89,7 +73,7 @@ func (b *Broker) CreateGroupAt(topic, group string, start Start, order ...Order)
 // also fails so if a group ordered by key would go back, and lose a record that it has not settled and that the topic
 // no longer has.
 func (b *Broker) SeekTo(topic, group string, start Start) (lag int64, err error) {
-	if err := cmp.Or(b.checkOpen(), start.checkNotFuture()); err != nil {
+	if err := cmp.Or(b.checkOpen(), checkNotFuture(start)); err != nil {
 		return 0, err
 	}
 	var moved base.Moved

@@ -72,7 +72,7 @@ func TestHistory_KeepsOldRecordsThatAGroupNeeds(t *testing.T) {
 		s.handle(SendOptions{Partition: new(0)})
 		time.Sleep(30 * time.Minute)
 		s.handle(SendOptions{Partition: new(0)})
-		must(s.CreateGroupAt("t", "report", Oldest))
+		must(s.CreateGroup("t", "report", Oldest))
 		time.Sleep(40 * time.Minute)
 		assert.Equal(t, 2, s.kept())
 		must(s.SeekTo("t", "report", End))
@@ -122,7 +122,7 @@ func TestHistory_WaitsForARecordInABackOff(t *testing.T) {
 		}
 		service := must(s.Serve("t", "g", func(_ context.Context, r *HeldRecord) error {
 			if r.Offset == 90 && r.Attempt == 1 {
-				r.RetryAfter(time.Hour)
+				r.RetryAfter(time.Hour, "")
 			}
 			return nil
 		}, ServeOptions{Order: ByKey}))
@@ -152,7 +152,7 @@ func TestSeekTo_GivesAllThatHasArrivedSince(t *testing.T) {
 					must(s.Ack("t", "g", "m", 0, r.Offset))
 				}
 			}
-			must(s.CreateGroupAt("t", "keeps-all", Oldest))
+			must(s.CreateGroup("t", "keeps-all", Oldest))
 			for ago, want := range lags {
 				assert.Equal(t, want, must(s.SeekTo("t", "g", StartAt(time.Now().Add(-ago)))), "%s, %v ago", name, ago)
 			}
@@ -173,7 +173,7 @@ func TestHistory_InSegments(t *testing.T) {
 	}
 	oldest := must(s.History("t")).Oldest
 	assert.InDelta(t, oldest[0], oldest[2], limit/16/200/3+1, "the partitions reach back alike")
-	must(s.CreateGroupAt("t", "keeps-all", Oldest))
+	must(s.CreateGroup("t", "keeps-all", Oldest))
 	for start := records - 6000; start < records+2000; start += 97 {
 		must(s.SeekTo("t", "g", Start(start)))
 		for i, p := range must(s.Describe("t")).Groups[0].Partitions {
@@ -246,7 +246,7 @@ func TestCreateGroupAt_MakesRoomForAWaitingSend(t *testing.T) {
 		must(b.Publish("t", 0, "passed"))
 		go func() { _, _ = b.Send(t.Context(), "t", "waits", SendOptions{Timeout: time.Hour}) }()
 		synctest.Wait()
-		must(b.CreateGroupAt("t", "g", End))
+		must(b.CreateGroup("t", "g", End))
 		assert.Equal(t, 1, must(b.Inspect("t")).Groups[0].Lag)
 	})
 }
@@ -258,7 +258,7 @@ func TestHistory_AReplayKeepsTheIDOfTheFirstRetainedRecord(t *testing.T) {
 	s.handle(SendOptions{Partition: new(0)})
 	o := SendOptions{Partition: new(0), ID: "a"}
 	must(s.Send(t.Context(), "t", "x", o))
-	must(s.CreateGroupAt("t", "keys", Oldest, ByKey))
+	must(s.CreateGroup("t", "keys", Oldest, ByKey))
 	must(s.DeleteGroup("t", "g"))
 	must(s.JoinWith("t", "keys", "m", Rules{Order: ByKey}))
 	require.Len(t, must(s.NextAt("t", "keys", "m", nil, 2, time.Now())).Records, 2)
@@ -302,7 +302,7 @@ func TestResumeAndRetryNow_WakeAWaitingWorker(t *testing.T) {
 			attempts := make(chan int, 2)
 			s := must(b.Serve("t", "g", func(_ context.Context, r *HeldRecord) error {
 				attempts <- r.Attempt
-				r.RetryAfter(time.Hour)
+				r.RetryAfter(time.Hour, "")
 				return nil
 			}, ServeOptions{Order: order}))
 			defer s.Stop(t.Context())

@@ -15,7 +15,7 @@ import (
 )
 
 func (l line) sendID(id string) Receipt {
-	return must(l.SendWithReceipt(l.t.Context(), "", SendOptions{ID: id, Partition: new(0)}))
+	return must(l.Send(l.t.Context(), "", SendOptions{ID: id, Partition: new(0)}))
 }
 
 func (l line) startIDs(ids ...string) *Sender {
@@ -196,14 +196,14 @@ func TestID_EndsTheWaitOfItsDuplicates(t *testing.T) {
 	l.ack(0)
 	assert.False(t, waits(second) || waits(whole) || waits(last))
 	duplicate := Receipt{Offset: 2, Duplicate: true}
-	assert.Equal(t, []Receipt{{Offset: 2}}, must(first.StopWithReceipts()))
-	assert.Equal(t, []Receipt{duplicate}, must(second.StopWithReceipts()))
-	assert.Equal(t, []Receipt{duplicate, duplicate}, must(whole.StopWithReceipts()))
+	assert.Equal(t, []Receipt{{Offset: 2}}, must(first.Stop()))
+	assert.Equal(t, []Receipt{duplicate}, must(second.Stop()))
+	assert.Equal(t, []Receipt{duplicate, duplicate}, must(whole.Stop()))
 	require.True(t, waits(part))
 
 	must(l.Send(t.Context(), "", SendOptions{ID: "b", Partition: new(1), Delay: time.Hour}))
 	delayed := Receipt{Partition: 1, Offset: Delayed, Duplicate: true}
-	assert.Equal(t, []Receipt{duplicate, delayed}, must(part.StopWithReceipts()))
+	assert.Equal(t, []Receipt{duplicate, delayed}, must(part.Stop()))
 	_, err = stopped.Stop()
 	assert.ErrorIs(t, err, broker.ErrFull, "its result does not change")
 }
@@ -258,7 +258,7 @@ func TestID_OfARecordInAWindowOutlastsManyOthers(t *testing.T) {
 	must(b.SetIDWindow("t", 0))
 	must(b.JoinWith("t", "g", "m", Rules{Order: ByKey}))
 	isDuplicate := func(id, key string) bool {
-		return must(b.SendWithReceipt(t.Context(), "t", "", SendOptions{ID: id, Key: key})).Duplicate
+		return must(b.Send(t.Context(), "t", "", SendOptions{ID: id, Key: key})).Duplicate
 	}
 	now := time.Now()
 	settleNext := func(outcome Outcome) {
@@ -276,7 +276,7 @@ func TestID_OfARecordInAWindowOutlastsManyOthers(t *testing.T) {
 	isDuplicate("in flight", "a")
 	inFlight := must(b.NextAt("t", "g", "m", nil, 1, now)).Records[0]
 	isDuplicate("held back", "a")
-	must(b.Redeliver("t", "g", Deliveries(must(b.DeadLetters("t", "g")))))
+	must(b.Redeliver("t", "g", Deliveries(must(b.Failures("t", "g")))))
 	sendOthers()
 	assert.True(t, isDuplicate("in flight", "a"))
 

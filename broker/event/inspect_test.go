@@ -66,7 +66,7 @@ func TestInspect_CountsThePartitionsThatABatchBlocks(t *testing.T) {
 	sender, err := topic.StartSendMany(batch)
 	require.NoError(t, err)
 	assert.Equal(t, event.Blocked{ByBatch: 2}, statusOf(t, b).Blocked)
-	_, err = sender.StopMany()
+	_, err = sender.Stop()
 	require.Error(t, err)
 	assert.Zero(t, statusOf(t, b).Blocked)
 }

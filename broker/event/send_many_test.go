@@ -66,7 +66,7 @@ func waits(s *Sender) bool { return s.Wait(ended) != nil }
 func requirePublished(t *testing.T, s *Sender, want ...Position) {
 	t.Helper()
 	require.False(t, waits(s))
-	got, err := s.StopMany()
+	got, err := s.Stop()
 	require.NoError(t, err)
 	require.Equal(t, want, got)
 }
@@ -142,7 +142,7 @@ func TestSendMany_AStoppedBatchFreesItsRoom(t *testing.T) {
 	single := l.startOne(0)
 	second := l.start(1, 1)
 	require.True(t, waits(single) && waits(second))
-	_, err := first.StopMany()
+	_, err := first.Stop()
 	require.ErrorContains(t, err, `full: room for 1 of 2 records in partition 0 of topic "t": `+
 		`group "g" has not acknowledged offset 0 of partition 0`)
 	requirePublished(t, single, pos(0, 1))
@@ -207,7 +207,7 @@ func TestSendMany_IsNotStarved(t *testing.T) {
 					batch = lines[0].start(0, 0, 0, 1, anyPartition, anyPartition)
 				}
 			}
-			assert.Len(t, must(batch.StopMany()), 6)
+			assert.Len(t, must(batch.Stop()), 6)
 		}
 	}
 }

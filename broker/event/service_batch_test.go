@@ -27,7 +27,7 @@ func TestConsumeBatches_AFailedRecordDoesNotStarve(t *testing.T) {
 			assert.ErrorIs(t, b.ConsumeBatches(t.Context(), "t", "g", func(_ context.Context, batch Batch) error {
 				batches++
 				if batches == 1 {
-					batch[1].Retry()
+					batch[1].RetryBecause("")
 				} else if batch[0].Attempt == 2 {
 					return errNo
 				}

@@ -111,7 +111,7 @@ func TestLog_HasRetriesWithinTheLimits(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		handler := func(_ context.Context, r *HeldRecord) error {
 			if r.Attempt == 1 {
-				r.RetryAfterBecause(time.Second, "no stock")
+				r.RetryAfter(time.Second, "no stock")
 			}
 			return nil
 		}
@@ -152,7 +152,7 @@ func TestLog_WarnsOnceOfASettlementAfterTheHandler(t *testing.T) {
 		passedOn := make(chan *HeldRecord, 2)
 		s := serve(t, newKeys(t, 2), func(_ context.Context, r *HeldRecord) error {
 			if r.Offset == 1 {
-				r.Reject()
+				r.RejectBecause("")
 				settle(r) // nothing is lost
 			}
 			passedOn <- r

@@ -31,7 +31,7 @@ func TestConsume_EndOfTheHandler(t *testing.T) {
 			return errNo
 		}, 0, errNo},
 		"a negative back-off is 0": {func(r *HeldRecord) error {
-			r.RetryAfter(-1)
+			r.RetryAfter(-1, "")
 			return nil
 		}, 2, nil},
 		"goexit": {func(*HeldRecord) error {

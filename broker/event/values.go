@@ -29,7 +29,7 @@ type Message = base.Message
 //	Offset    int64 // in its partition, from 0
 type Position = base.Position
 
-// A Receipt is the result of [Broker.SendWithReceipt]. Its fields are:
+// A Receipt is the result of [Broker.Send]. Its fields are:
 //
 //	Partition int   // from 0
 //	Offset    int64 // in its partition, from 0; or Delayed

@@ -96,10 +96,10 @@ func runShop(t *testing.T, address string) {
 	for _, b := range []*event.Broker{b, restored} {
 		assert.Equal(t, 5000, must(b.Inspect("reminders")).Delayed)
 		assert.True(t, must(b.Cancel("reminders", "4-999")))
-		assert.True(t, must(b.SendWithReceipt(ctx, "orders.v1", "pen", event.SendOptions{ID: "order-2"})).Duplicate)
+		assert.True(t, must(b.Send(ctx, "orders.v1", "pen", event.SendOptions{ID: "order-2"})).Duplicate)
 		assert.Equal(t, "no order", must(b.Failures("orders.v1", "billing"))[0].Reason)
 		assert.Equal(t, []string{"cup"}, handle(t, b, "billing"))
-		must(b.CreateGroupAt("orders.v1", "report", event.Oldest))
+		must(b.CreateGroup("orders.v1", "report", event.Oldest))
 		assert.Equal(t, []string{large, "pen", "cup"}, handle(t, b, "report"))
 	}
 	require.NoError(t, restored.Close())

@@ -38,8 +38,8 @@ import (
 // services retry a failing record for an hour. [event.Broker.Backup] works in every home. ctx only limits the wait for
 // a cluster.
 //
-// At fails with [broker.ErrInvalidArgument] if an option is out of range or differs from an existing broker's value, or
-// if the address looks mistyped, such as "memory" or "host:4222". For a file with such a name, write "./memory". It
+// At fails with [broker.ErrInvalidArgument] if an option is out of range or differs from an existing broker's value, if
+// the broker is missing with NoCreate, or if the address looks mistyped, such as "memory" or "host:4222". For a file with such a name, write "./memory". It
 // also fails like [file.Open], or like Connect of package natscluster: at once with [broker.ErrUnreachable] if no
 // server accepts the connection.
 func At(ctx context.Context, address string, o Options) (*event.Broker, error) {
@@ -56,6 +56,8 @@ func At(ctx context.Context, address string, o Options) (*event.Broker, error) {
 		b, err = file.Open(a.Path, o.forFile())
 	case a.Servers != "":
 		b, err = connect(ctx, a, &o)
+	case o.NoCreate:
+		err = &broker.ArgumentError{Argument: "create", Reason: "is off, but a broker in memory is always new"}
 	default:
 		b, err = event.New(o.newSettings())
 	}

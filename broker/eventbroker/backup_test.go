@@ -60,7 +60,7 @@ func TestBackup_HasNoExpiredHistory(t *testing.T) {
 		require.NoError(t, err)
 		_, err = b.Send(t.Context(), "orders", "a private matter", event.SendOptions{ID: "1"})
 		require.NoError(t, err)
-		_, err = b.CreateGroupAt("orders", "billing", event.End)
+		_, err = b.CreateGroup("orders", "billing", event.End)
 		require.NoError(t, err)
 		require.NoError(t, b.Backup("unused"))
 

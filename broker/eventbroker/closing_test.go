@@ -139,7 +139,7 @@ func TestClose_WaitsForAHandlerThatHasSettled(t *testing.T) {
 func TestClose_WaitsForNoDelayBackoffOrPause(t *testing.T) {
 	withEachOrder(t, func(t *testing.T, r *closingRig) {
 		r.serve("a", func(record *event.HeldRecord) error {
-			record.RetryAfter(time.Hour)
+			record.RetryAfter(time.Hour, "")
 			return nil
 		})
 		r.serve("b", succeed)
@@ -154,7 +154,7 @@ func TestClose_WaitsForNoDelayBackoffOrPause(t *testing.T) {
 func TestClose_IsNotHeldByRecordsThatComeBackAtOnce(t *testing.T) {
 	for _, again := range []func(*event.HeldRecord) bool{
 		func(record *event.HeldRecord) bool { return record.Release(0) },
-		func(record *event.HeldRecord) bool { return record.RetryAfter(0) },
+		func(record *event.HeldRecord) bool { return record.RetryAfter(0, "") },
 	} {
 		withEachOrder(t, func(t *testing.T, r *closingRig) {
 			r.serve("a", func(record *event.HeldRecord) error {
@@ -339,7 +339,7 @@ func TestClose_IsNotHeldByAnOutage(t *testing.T) {
 		must(b.SendMany(t.Context(), "t", make([]event.ProducerRecord, 1000), event.SendManyOptions{}))
 		must(b.Serve("t", "g", func(_ context.Context, r *event.HeldRecord) error {
 			time.Sleep(time.Millisecond)
-			r.RetryAfter(500 * time.Millisecond)
+			r.RetryAfter(500*time.Millisecond, "")
 			return nil
 		}, event.ServeOptions{}))
 		began := time.Now()

@@ -10,7 +10,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/driver"
 )
 
-// connect returns the broker of a cluster, which it creates if it is missing.
+// connect returns the broker of a cluster, which it creates if it is missing, except with NoCreate.
 func connect(ctx context.Context, a address.Address, o *Options) (*event.Broker, error) {
 	if driver.Connect == nil {
 		return nil, &broker.ArgumentError{
@@ -30,6 +30,13 @@ func connect(ctx context.Context, a address.Address, o *Options) (*event.Broker,
 		Key:         o.Key,
 		Logger:      o.Logger,
 	}
+	if o.NoCreate {
+		b, err := connectExisting(ctx, r, o)
+		if err != nil || o.Capacity == 0 {
+			return b, err
+		}
+		_ = b.Close() // always nil; only the request below compares the capacity
+	}
 	// Ask for a new broker first. The cluster creates it or compares the settings at one instant, so clients can race.
 	r.Capacity, r.Limits = o.newSettings()
 	b, err := driver.Connect(ctx, r)
@@ -37,9 +44,18 @@ func connect(ctx context.Context, a address.Address, o *Options) (*event.Broker,
 		return b, err
 	}
 	// The cluster names the first difference, and compares the capacity first. So a given capacity has matched.
+	return connectExisting(ctx, r, o)
+}
+
+// connectExisting returns the broker that the cluster has. It compares the given settings, except the capacity.
+func connectExisting(ctx context.Context, r driver.Request, o *Options) (*event.Broker, error) {
 	r.Capacity = 0
-	r.Limits = broker.Options{MaxPayload: o.MaxPayload, Binary: r.Limits.Binary, MaxBytes: o.MaxBytes}
-	if b, err = driver.Connect(ctx, r); err != nil {
+	r.Limits = broker.Options{MaxPayload: o.MaxPayload, Binary: o.Binary != nil && *o.Binary, MaxBytes: o.MaxBytes}
+	b, err := driver.Connect(ctx, r)
+	if invalid, ok := errors.AsType[*broker.ArgumentError](err); ok && invalid.Argument == "capacity_per_partition" {
+		return nil, &broker.ArgumentError{Argument: "address", Reason: "names a cluster that has no event broker yet"}
+	}
+	if err != nil {
 		return nil, err
 	}
 	if o.Binary != nil && *o.Binary != b.Options().Binary { // the cluster takes false for "not set"

@@ -50,8 +50,8 @@ func checkMissed(t *testing.T, address string) {
 	for group, create := range map[string]func(group string){
 		"create":    func(g string) { must(b.CreateWith("t", event.CreateOptions{Groups: []string{"billing", g}})) },
 		"group":     func(g string) { must(b.CreateGroup("t", g)) },
-		"oldest":    func(g string) { must(b.CreateGroupAt("t", g, event.Oldest)) },
-		"time":      func(g string) { must(b.CreateGroupAt("t", g, event.StartAt(time.Now().Add(-time.Hour)))) },
+		"oldest":    func(g string) { must(b.CreateGroup("t", g, event.Oldest)) },
+		"time":      func(g string) { must(b.CreateGroup("t", g, event.StartAt(time.Now().Add(-time.Hour)))) },
 		"join":      func(g string) { must(b.Join("t", g, "m")) },
 		"join-new":  func(g string) { must(must(must(b.Topic("t")).JoinNew(g, "m")).Leave()) },
 		"join-with": func(g string) { must(b.JoinWith("t", g, "m", event.Rules{})); must(b.Leave("t", g, "m")) },
@@ -64,7 +64,7 @@ func checkMissed(t *testing.T, address string) {
 			`"a new group misses records" topic=t group=`+group+" records=1000 unsettled_in=billing", address)
 		assert.Empty(t, logOf(func() { create(group) }), "%s exists", group)
 	}
-	assert.Empty(t, logOf(func() { must(b.CreateGroupAt("t", "end", event.End)) }), "it skips on purpose")
+	assert.Empty(t, logOf(func() { must(b.CreateGroup("t", "end", event.End)) }), "it skips on purpose")
 
 	must(b.CreateWith("shared", event.CreateOptions{Groups: []string{"slow"}}))
 	readAhead(t, b, "shared")

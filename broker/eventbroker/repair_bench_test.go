@@ -45,7 +45,7 @@ func BenchmarkRepair(b *testing.B) {
 			}
 			run("find", func(id string) bool { return must(broker.Find("t", id)).State == event.StateRetrying })
 			run("duplicate", func(id string) bool {
-				return must(broker.SendWithReceipt(b.Context(), "t", "", event.SendOptions{ID: id})).Duplicate
+				return must(broker.Send(b.Context(), "t", "", event.SendOptions{ID: id})).Duplicate
 			})
 			run("reject", func(string) bool { return must(broker.Reject("t", "g", 0, int64(offset))) })
 			run("reject_id", func(id string) bool { return must(broker.RejectID("t", "g", id)) })

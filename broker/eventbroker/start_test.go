@@ -22,7 +22,7 @@ func TestStart_MayBeNowButNotTheFuture(t *testing.T) {
 
 		later := time.Now().Add(15 * time.Minute).UTC().Truncate(time.Second) // the least that zones differ by
 		_, notMoved := b.SeekTo("t", "g", event.StartAt(later))
-		_, notCreated := b.CreateGroupAt("t", "h", event.StartAt(later))
+		_, notCreated := b.CreateGroup("t", "h", event.StartAt(later))
 		for _, err := range []error{notMoved, notCreated} {
 			require.ErrorIs(t, err, broker.ErrInvalidArgument)
 			assert.ErrorContains(t, err, "start: "+later.Format(time.DateTime)+" UTC is in the future")
@@ -30,7 +30,7 @@ func TestStart_MayBeNowButNotTheFuture(t *testing.T) {
 		}
 		assert.EqualValues(t, 1, must(b.SeekTo("t", "g", event.Oldest)))
 
-		assert.True(t, must(b.CreateGroupAt("t", "h", event.StartAt(time.Now())+1)), "rounded up")
+		assert.True(t, must(b.CreateGroup("t", "h", event.StartAt(time.Now())+1)), "rounded up")
 		assert.Zero(t, must(b.SeekTo("t", "g", event.StartAt(time.Now().Add(time.Second)))), "another clock")
 
 		require.NoError(t, b.Close())

@@ -250,7 +250,7 @@ func TestDrain_WaitsForRoomThatWillCome(t *testing.T) {
 		},
 		"a back-off": func(_ context.Context, r *event.HeldRecord) error {
 			if r.Attempt == 1 {
-				r.RetryAfter(time.Minute)
+				r.RetryAfter(time.Minute, "")
 			}
 			return nil
 		},
@@ -291,7 +291,7 @@ func TestClose_IsNotMisledByAnEarlierWait(t *testing.T) {
 		p := openPipeline(t, "memory:", "memory:")
 		s := must(p.orders.Serve("orders", "billing", func(_ context.Context, r *event.HeldRecord) error {
 			if r.Offset == 0 {
-				sender := must(must(p.mails.Topic("mails")).StartSend("", event.SendOptions{}))
+				sender := must(p.mails.StartSend("mails", "", event.SendOptions{}, event.Forever))
 				t.Cleanup(func() { _, _ = sender.Stop() })
 				return nil
 			}
@@ -312,7 +312,7 @@ func TestClose_GivesUpBesideABusyService(t *testing.T) {
 		must(p.orders.Serve("busy", "g", func(_ context.Context, r *event.HeldRecord) error {
 			time.Sleep(time.Second)
 			if r.Attempt < 100 {
-				r.RetryAfter(0)
+				r.RetryAfter(0, "")
 			}
 			return nil
 		}, event.ServeOptions{}))

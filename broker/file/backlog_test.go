@@ -52,7 +52,7 @@ func TestRecordsAndDeadLettersStayOutOfTheState(t *testing.T) {
 	}
 	rejected := settleAll(event.Reject)
 	check("dead letters")
-	must(b.Redeliver("t", "g", event.Deliveries(must(b.DeadLetters("t", "g")))))
+	must(b.Redeliver("t", "g", event.Deliveries(must(b.Failures("t", "g")))))
 	check("dead letters that are redelivered")
 	assert.Equal(t, rejected, settleAll(event.Ack))
 }

@@ -67,7 +67,7 @@ func TestDamagedDelayedRecords_TheOthersCanBeCancelledReplacedAndListed(t *testi
 			_, err := b.Cancel("t", r.ID)
 			require.ErrorIs(t, err, broker.ErrDamaged, r.ID)
 		case i != 50 && i%3 == 0:
-			receipt, err := b.SendWithReceipt(t.Context(), "t", "new",
+			receipt, err := b.Send(t.Context(), "t", "new",
 				event.SendOptions{ID: r.ID, Latest: true, NotBefore: records[count-1].NotBefore})
 			require.NoError(t, err, r.ID)
 			assert.False(t, receipt.Duplicate)

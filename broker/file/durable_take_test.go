@@ -45,7 +45,7 @@ var waysToAnOffset = map[string]func(ctx context.Context, b *event.Broker, ack f
 		must(b.EndDelay("t", "x"))
 	},
 	"room after an ack": func(_ context.Context, b *event.Broker, ack func()) {
-		must(b.StartSendWithin("t", "new", event.SendOptions{}, time.Hour))
+		must(b.StartSend("t", "new", event.SendOptions{}, time.Hour))
 		ack()
 	},
 }
@@ -137,7 +137,7 @@ func TestLossOfPower_KeepsTheOffsetThatACrashHasMadeRoomFor(t *testing.T) {
 	must(sender.Create("t", 1))
 	must(sender.CreateGroup("t", "g"))
 	must(sender.Publish("t", 0, "old"))
-	must(sender.StartSendWithin("t", "new", event.SendOptions{}, time.Hour))
+	must(sender.StartSend("t", "new", event.SendOptions{}, time.Hour))
 	must(worker.Join("t", "g", "w"))
 	for len(must(sender.DeadLetters("t", "g"))) == 0 {
 		crashing, c := connect(t, path, Options{NoSync: true}, tuned)

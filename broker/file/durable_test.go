@@ -35,7 +35,7 @@ func awaitSender(s *event.Sender) {
 	if err := s.Wait(context.Background()); err != nil {
 		panic(err)
 	}
-	must(s.StopWithReceipts())
+	must(s.Stop())
 }
 
 // durableChanges end with a call of b that must wait for the disk. The partition has two records and room for two more,
@@ -74,35 +74,35 @@ var durableChanges = map[string]func(ctx context.Context, b, other *event.Broker
 	},
 	"a send that waits for another connection's ack": func(_ context.Context, b, other *event.Broker) {
 		fillPartition(other)
-		s := must(b.StartSendWithin("t", "new", event.SendOptions{}, time.Hour))
+		s := must(b.StartSend("t", "new", event.SendOptions{}, time.Hour))
 		settleOne(other, event.Ack)
 		awaitSender(s)
 	},
 	"a send that waits for its own connection's ack": func(_ context.Context, b, _ *event.Broker) {
 		must(b.Join("t", "g", "m"))
 		fillPartition(b)
-		s := must(b.StartSendWithin("t", "new", event.SendOptions{}, time.Hour))
+		s := must(b.StartSend("t", "new", event.SendOptions{}, time.Hour))
 		settleOne(b, event.Ack)
 		awaitSender(s)
 	},
 	"a batch that waits": func(_ context.Context, b, other *event.Broker) {
-		s := must(b.StartSendManyWithin("t", make([]event.ProducerRecord, 3), time.Hour))
+		s := must(b.StartSendMany("t", make([]event.ProducerRecord, 3), time.Hour))
 		settleOne(other, event.Ack)
 		awaitSender(s)
 	},
 	"a send that waits, and ends as a duplicate": func(ctx context.Context, b, other *event.Broker) {
 		fillPartition(other)
-		s := must(b.StartSendWithin("t", "second", event.SendOptions{ID: "x"}, time.Hour))
+		s := must(b.StartSend("t", "second", event.SendOptions{ID: "x"}, time.Hour))
 		must(other.Send(ctx, "t", "first", event.SendOptions{ID: "x", Delay: time.Hour}))
 		awaitSender(s)
 	},
 	"redeliver": func(_ context.Context, b, other *event.Broker) {
 		settleOne(other, event.Reject)
-		must(b.Redeliver("t", "g", event.Deliveries(must(b.DeadLetters("t", "g")))))
+		must(b.Redeliver("t", "g", event.Deliveries(must(b.Failures("t", "g")))))
 	},
 	"discard": func(_ context.Context, b, other *event.Broker) {
 		settleOne(other, event.Reject)
-		must(b.Discard("t", "g", event.Deliveries(must(b.DeadLetters("t", "g")))))
+		must(b.Discard("t", "g", event.Deliveries(must(b.Failures("t", "g")))))
 	},
 	"seek":  func(_ context.Context, b, _ *event.Broker) { must(b.Seek("t", "g", 0, 1)) },
 	"pause": func(_ context.Context, b, _ *event.Broker) { must(b.Pause("t", "g")) },

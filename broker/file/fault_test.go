@@ -208,7 +208,7 @@ func TestFullDisk(t *testing.T) {
 	lag := func(group int) int { return must(b.Describe("t")).Groups[group].Partitions[0].Lag }
 	must(b.Join("t", "fails", "m"))
 	require.Equal(t, event.Settled, settle("fails", event.Reject))
-	must(b.Redeliver("t", "fails", event.Deliveries(must(b.DeadLetters("t", "fails")))))
+	must(b.Redeliver("t", "fails", event.Deliveries(must(b.Failures("t", "fails")))))
 	rejected := 0
 	for settle("fails", event.Reject) != event.NoRoom {
 		rejected++
@@ -336,7 +336,7 @@ func TestFullDisk_WithWaitingSenders(t *testing.T) {
 	must(b.Join("t", "fast", "m"))
 	must(b.Join("t", "slow", "m"))
 	must(b.PublishMany("t", make([]event.Message, 300)))
-	must(must(b.Topic("t")).StartSend(strings.Repeat("x", 20_000), event.SendOptions{}))
+	must(b.StartSend("t", strings.Repeat("x", 20_000), event.SendOptions{}, event.Forever))
 	disk.locked(func() { disk.limit = c.shared.size.Load() })
 	for _, group := range groups {
 		for offset := range int64(300) {

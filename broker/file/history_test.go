@@ -175,7 +175,7 @@ func TestSeekTo_ReadsOnlyTheBlockWithTheTime(t *testing.T) {
 	}
 	_, err := b.SeekTo("t", "g", 20)
 	require.ErrorIs(t, err, broker.ErrDamaged)
-	_, err = b.CreateGroupAt("t", "new", 20)
+	_, err = b.CreateGroup("t", "new", 20)
 	require.ErrorIs(t, err, broker.ErrDamaged)
 	assert.Equal(t, []string{"g", "keeps-all"}, must(b.Groups("t")))
 }
@@ -192,7 +192,7 @@ func TestResume_WakesTheWorkersOfAnotherConnection(t *testing.T) {
 		must(b.Create("t", 1))
 		s := must(b.Serve("t", "g", func(_ context.Context, r *event.HeldRecord) error {
 			if r.Attempt == 1 {
-				r.RetryAfter(time.Hour)
+				r.RetryAfter(time.Hour, "")
 			}
 			return nil
 		}, event.ServeOptions{Order: order}))

@@ -27,7 +27,7 @@ import (
 func sendIDs(b *event.Broker, count int, o event.SendOptions) (added []int) {
 	for i := range count {
 		o.ID = fmt.Sprintf("0/%03d", i)
-		if !must(b.SendWithReceipt(context.Background(), "t", o.ID, o)).Duplicate {
+		if !must(b.Send(context.Background(), "t", o.ID, o)).Duplicate {
 			added = append(added, i)
 		}
 	}
@@ -60,7 +60,7 @@ func TestIDs_LeaveTheFileAfterTheirWindow(t *testing.T) {
 			skipAll(b)
 		}
 		assert.Less(t, stored(), int64(1000))
-		again := must(b.SendWithReceipt(t.Context(), "t", "", event.SendOptions{ID: "kept"}))
+		again := must(b.Send(t.Context(), "t", "", event.SendOptions{ID: "kept"}))
 		assert.Equal(t, keepsARecord, again.Duplicate)
 	}
 }
@@ -73,7 +73,7 @@ func TestIDs_ASenderGetsTheirRoom(t *testing.T) {
 	must(b.Send(t.Context(), "t", "", event.SendOptions{ID: "a"}))
 	must(b.CreateGroup("t", "g"))
 	must(b.Seek("t", "g", 0, 1))
-	sender := must(b.StartSendWithin("t", "", event.SendOptions{}, event.Forever))
+	sender := must(b.StartSend("t", "", event.SendOptions{}, event.Forever))
 	must(b.SetIDWindow("t", 300*time.Millisecond))
 	require.NoError(t, sender.Wait(t.Context()))
 	assert.Equal(t, event.Position{Offset: 2}, must(sender.Stop()))
@@ -127,7 +127,7 @@ func TestSalvage_GivesNoFreedIDBack(t *testing.T) {
 	require.NotEmpty(t, must(salvageTo(path, path+".new")).Renumbered)
 	b := openQuietly(t, path+".new")
 	send := func(id string) event.Receipt {
-		return must(b.SendWithReceipt(t.Context(), "t", "", event.SendOptions{ID: id}))
+		return must(b.Send(t.Context(), "t", "", event.SendOptions{ID: id}))
 	}
 	assert.False(t, send("forgotten").Duplicate)
 	assert.Equal(t, event.Receipt{Offset: event.Delayed, Duplicate: true}, send("cancelled"))
@@ -298,7 +298,7 @@ func TestFullDisk_WithIDs(t *testing.T) {
 	b, _ := connect(t, tempPath(t), Options{}, small(disk))
 	must(b.Create("t", 2))
 	send := func(i int) (event.Receipt, error) {
-		return b.SendWithReceipt(t.Context(), "t", "", event.SendOptions{ID: fmt.Sprint(i), Delay: time.Hour})
+		return b.Send(t.Context(), "t", "", event.SendOptions{ID: fmt.Sprint(i), Delay: time.Hour})
 	}
 	for round := range 2 {
 		count := 0

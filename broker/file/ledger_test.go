@@ -63,7 +63,7 @@ func (l *ledger) addGroup(b *event.Broker, group string, order event.Order) {
 }
 
 func (l *ledger) join(b *event.Broker, group string) {
-	must(b.CreateGroupAt("t", group, event.Oldest, l.groups[group]))
+	must(b.CreateGroup("t", group, event.Oldest, l.groups[group]))
 	must(b.JoinWith("t", group, "m", event.Rules{Order: l.groups[group]}))
 }
 

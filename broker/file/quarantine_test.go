@@ -148,7 +148,7 @@ func TestQuarantine_OfEveryKindOfBlock(t *testing.T) {
 			fillPartitions(b, 2, event.SendOptions{})
 			must(b.Join("t", "g", "m"))
 			takeAll(b, event.Reject)
-			must(b.Redeliver("t", "g", event.Deliveries(must(b.DeadLetters("t", "g")))))
+			must(b.Redeliver("t", "g", event.Deliveries(must(b.Failures("t", "g")))))
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {

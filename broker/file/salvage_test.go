@@ -328,8 +328,8 @@ func TestSalvage_KeepsAGroupWhoseStartIsDamaged(t *testing.T) {
 		must(b.Publish("t", 0, fmt.Sprintf("%20000s", "retained")))
 		require.NoError(t, c.advanceHeader(c.lockedUntil(t.Context())))
 		c.local.machine = withoutReadCache{c.local.machine}
-		must(b.CreateGroupAt("t", "report", event.StartAt(start)))
-		must(b.CreateGroupAt("t", "new", event.End))
+		must(b.CreateGroup("t", "report", event.StartAt(start)))
+		must(b.CreateGroup("t", "new", event.End))
 		must(b.Pause("t", "report"))
 		must(b.Retain("t", event.Retention{Duration: time.Hour}))
 	}, "noodle")
@@ -348,7 +348,7 @@ func TestSalvage_OfAHoleInTheHistory(t *testing.T) {
 	const records = 600
 	send := func(b *event.Broker, n int) event.Receipt {
 		payload := fmt.Sprintf("%100s", map[int]string{400: "needle"}[n])
-		return must(b.SendWithReceipt(t.Context(), "t", payload, event.SendOptions{ID: fmt.Sprint(n)}))
+		return must(b.Send(t.Context(), "t", payload, event.SendOptions{ID: fmt.Sprint(n)}))
 	}
 	path := killedFile(t, Options{}, func(b *event.Broker, c *client) {
 		must(b.Retain("t", event.Retention{MaxBytes: 1 << 20}))

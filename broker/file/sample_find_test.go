@@ -106,7 +106,7 @@ func (r *sampleReader) sendFirstIDsAgain() {
 	for _, topic := range []string{"tickets", "timers"} {
 		for n := range 5 {
 			o := event.SendOptions{ID: fmt.Sprint(n)}
-			receipt := must(r.SendWithReceipt(context.Background(), topic, "again", o))
+			receipt := must(r.Send(context.Background(), topic, "again", o))
 			r.print("   ", topic, n, receipt.Partition, receipt.Offset, receipt.Duplicate)
 		}
 	}

@@ -26,7 +26,7 @@ func (w *sampleWriter) fillHistory(b *event.Broker) {
 		time.Sleep(100 * time.Millisecond)
 	}
 	must(b.SeekTo("visits", "work", event.End))
-	must(b.CreateGroupAt("visits", "slow", event.Oldest))
+	must(b.CreateGroup("visits", "slow", event.Oldest))
 	must(b.Pause("visits", "slow"))
 }
 
@@ -39,7 +39,7 @@ func (w *sampleWriter) shedHistory(b *event.Broker) {
 // replay leaves groups of both orders in the middle of the history, and records that no group needs.
 func (w *sampleWriter) replay(b *event.Broker) {
 	second := event.StartAt(must(b.History("visits")).Since.Add(50 * time.Millisecond))
-	must(b.CreateGroupAt("visits", "keyed", second, event.ByKey))
+	must(b.CreateGroup("visits", "keyed", second, event.ByKey))
 	must(b.JoinWith("visits", "keyed", "replayer", byKey))
 	require.NotEmpty(w.t, must(b.NextAt("visits", "keyed", "replayer", nil, 2, time.Now())).Records)
 	must(b.SeekTo("visits", "work", second))

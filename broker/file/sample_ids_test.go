@@ -31,7 +31,7 @@ func (w *sampleWriter) pay(b *event.Broker, from, to int) {
 func (w *sampleWriter) call(b *event.Broker, n int, o event.SendOptions) event.Receipt {
 	o.ID = fmt.Sprint("call ", n)
 	o.Partition = new(n % 2)
-	return must(b.SendWithReceipt(w.t.Context(), "calls", fmt.Sprint(o.ID, " after ", o.Delay), o))
+	return must(b.Send(w.t.Context(), "calls", fmt.Sprint(o.ID, " after ", o.Delay), o))
 }
 
 // fillIDs leaves ids whose window has ended, ids without records, and ids of retained and of delayed records.
@@ -67,7 +67,7 @@ func (w *sampleWriter) useIDs(b *event.Broker) {
 	require.True(w.t, must(b.Cancel("calls", "call 4")))
 	require.True(w.t, must(b.Cancel("calls", "call 2")), "the first of its run")
 	require.False(w.t, w.call(b, 5, event.SendOptions{Delay: 3 * time.Hour, Latest: true}).Duplicate)
-	must(b.SendManyWithReceipts(w.t.Context(), "calls", []event.ProducerRecord{
+	must(b.SendMany(w.t.Context(), "calls", []event.ProducerRecord{
 		{ID: "call 9", Payload: "at once"},
 		{ID: "call 9", Payload: "a duplicate in its batch"},
 		{ID: "call 10", Payload: "at a time", NotBefore: time.Now().Add(time.Hour)},
@@ -81,7 +81,7 @@ func (w *sampleWriter) useIDs(b *event.Broker) {
 // sendAgain shows which ids the topics remember. It deletes the records of the payments that were forgotten.
 func (r *sampleReader) sendAgain() {
 	send := func(topic, id string) event.Receipt {
-		return must(r.SendWithReceipt(context.Background(), topic, "again", event.SendOptions{ID: id}))
+		return must(r.Send(context.Background(), topic, "again", event.SendOptions{ID: id}))
 	}
 	r.print("\n# send again")
 	duplicates := 0

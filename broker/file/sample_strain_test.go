@@ -126,7 +126,7 @@ func suspectsIn(b *event.Broker, topic string) remote.Suspects {
 func overfill(t *testing.T, b *event.Broker, c *client, topic string, count, size int) (published int) {
 	var senders []*event.Sender
 	for range count {
-		senders = append(senders, must(must(b.Topic(topic)).StartSend(strings.Repeat(".", size), event.SendOptions{})))
+		senders = append(senders, must(b.StartSend(topic, strings.Repeat(".", size), event.SendOptions{}, event.Forever)))
 	}
 	callAsService(c, "overfill", topic)
 	for _, s := range senders {
@@ -180,7 +180,7 @@ func answersOfStrained(t *testing.T, level codec.Level, file []byte) string {
 			r.giveUp(c, topic)
 		}
 		for n := 0; n < 400; n += 50 {
-			receipt := must(r.SendWithReceipt(t.Context(), "sparse.ids", "", event.SendOptions{ID: fmt.Sprint(n)}))
+			receipt := must(r.Send(t.Context(), "sparse.ids", "", event.SendOptions{ID: fmt.Sprint(n)}))
 			r.print("id", n, receipt.Offset, receipt.Duplicate)
 		}
 		r.drain("sparse.held", "work", time.Now().Add(2*time.Hour))

@@ -342,14 +342,14 @@ func (w *sampleWriter) delayMore(b *event.Broker) {
 // sendBatches has batches that wait for room. The last one still waits at the end.
 func (w *sampleWriter) sendBatches(b *event.Broker) {
 	start := func(payload string) *event.Sender {
-		return must(must(b.Topic("batches")).StartSendMany([]event.ProducerRecord{{Payload: payload},
-			{Payload: payload, Key: "k"}}))
+		return must(b.StartSendMany("batches", []event.ProducerRecord{{Payload: payload},
+			{Payload: payload, Key: "k"}}, event.Forever))
 	}
 	w.create(b, "batches", 1, 15)
 	stopped := start("is stopped in time")
 	start("has waited")
 	start("still waits")
-	_, err := stopped.StopMany()
+	_, err := stopped.Stop()
 	require.ErrorIs(w.t, err, broker.ErrFull)
 	must(b.Seek("batches", "work", 0, 2))
 }
@@ -358,8 +358,8 @@ func (w *sampleWriter) sendBatches(b *event.Broker) {
 func (w *sampleWriter) expireSend(b *event.Broker) {
 	w.create(b, "late", 1, 15)
 	must(b.Send(w.t.Context(), "late", "in time", event.SendOptions{ID: "first"}))
-	must(b.StartSendWithin("late", "waits too long", event.SendOptions{}, time.Second))
-	must(b.StartSendManyWithin("late", []event.ProducerRecord{{ID: "first"}, {Payload: "still waits"}}, time.Hour))
+	must(b.StartSend("late", "waits too long", event.SendOptions{}, time.Second))
+	must(b.StartSendMany("late", []event.ProducerRecord{{ID: "first"}, {Payload: "still waits"}}, time.Hour))
 	time.Sleep(2 * time.Second)
 	w.callWithoutArguments("expire_sends")
 }
@@ -379,7 +379,7 @@ func (w *sampleWriter) setClockBack(*event.Broker) {
 // waitForRoom has senders that wait for the budget or for a partition. The last one still waits at the end.
 func (w *sampleWriter) waitForRoom(b *event.Broker) {
 	start := func(topic, payload string) *event.Sender {
-		return must(must(b.Topic(topic)).StartSend(payload, event.SendOptions{Partition: new(0)}))
+		return must(b.StartSend(topic, payload, event.SendOptions{Partition: new(0)}, event.Forever))
 	}
 	w.create(b, "queue", 1, 17)
 	w.create(b, "bulk", 1, 0)

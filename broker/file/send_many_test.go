@@ -76,8 +76,8 @@ func TestSendMany_ADeadProcessReservesNothing(t *testing.T) {
 	b := openTuned(t, path, o, small(&fakeDisk{}))
 	must(b.Create("t", 1))
 	must(b.Publish("t", 0, ""))
-	must(must(dead.Topic("t")).StartSendMany(batchOf(2, 600))) // longer than the journal, so it is in a checkpoint
-	behind := must(must(b.Topic("t")).StartSend("behind", event.SendOptions{}))
+	must(dead.StartSendMany("t", batchOf(2, 600), event.Forever)) // longer than the journal, so it is in a checkpoint
+	behind := must(b.StartSend("t", "behind", event.SendOptions{}, event.Forever))
 	require.EqualValues(t, 1, must(b.Inspect("t")).Sent)
 	kill(dead, c)
 	eventually(t, "the record behind the batch is published", func() bool { return must(b.Inspect("t")).Sent == 2 })
@@ -98,11 +98,11 @@ func TestFullDisk_WithAWaitingBatch(t *testing.T) {
 	must(b.Create("t", 1))
 	must(b.Join("t", "g", "m"))
 	must(b.PublishMany("t", make([]event.Message, records)))
-	batch := must(must(b.Topic("t")).StartSendMany(batchOf(records, 70)))
+	batch := must(b.StartSendMany("t", batchOf(records, 70), event.Forever))
 	disk.locked(func() { disk.limit = c.shared.size.Load() })
 	for offset := range int64(2 * records) {
 		must(b.Poll("t", "g", "m", 1))
 		require.True(t, must(b.Ack("t", "g", "m", 0, offset)))
 	}
-	assert.Equal(t, event.Position{Offset: 2*records - 1}, must(batch.StopMany())[records-1])
+	assert.Equal(t, event.Position{Offset: 2*records - 1}, must(batch.Stop())[records-1])
 }

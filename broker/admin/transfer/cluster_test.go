@@ -85,7 +85,7 @@ func TestCluster_AFileGrowsToThreeServersAndComesBack(t *testing.T) {
 		three, second := startReplica(t, large, name)
 
 		must(b.Retain("large", event.Retention{Duration: time.Hour}))
-		must(b.CreateGroupAt("large", "g", event.End))
+		must(b.CreateGroup("large", "g", event.End))
 		_, err := Copy(t.Context(), source, one, Changes{}, Options{Timeout: testTimeout, Progress: func(p Progress) {
 			assert.NotEqual(t, Writing, p.Step)
 		}})

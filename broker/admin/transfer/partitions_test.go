@@ -80,7 +80,7 @@ func newScene(t *testing.T, b *event.Broker, seed int) *scene {
 
 // replay moves the group into the history of some partitions, and handles a part of it.
 func (s *scene) replay(group string) {
-	must(s.b.Discard("t", group, event.Deliveries(must(s.b.DeadLetters("t", group)))))
+	must(s.b.Discard("t", group, event.Deliveries(must(s.b.Failures("t", group)))))
 	oldest := must(s.b.History("t")).Oldest
 	for i := range 1 + s.IntN(s.partitions) {
 		must(s.b.Seek("t", group, i, oldest[i]))
@@ -116,7 +116,7 @@ func (s *scene) send() {
 
 func (s *scene) handle(group string) {
 	if s.IntN(10) == 0 {
-		must(s.b.Redeliver("t", group, event.Deliveries(must(s.b.DeadLetters("t", group)))))
+		must(s.b.Redeliver("t", group, event.Deliveries(must(s.b.Failures("t", group)))))
 		return
 	}
 	for _, r := range must(s.b.NextAt("t", group, "m", nil, 1+s.IntN(3), sceneTime)).Records {
@@ -442,7 +442,7 @@ func TestCopy_ToOtherPartitionsKeepsIDs(t *testing.T) {
 	groups := map[string]event.Order{"g": event.ByKey}
 	source, b := withTopic(t, file.Options{}, 3, groups)
 	send := func(id string, delay time.Duration) event.Receipt {
-		return must(b.SendWithReceipt(t.Context(), "t", "", event.SendOptions{ID: id, Key: "b", Delay: delay}))
+		return must(b.Send(t.Context(), "t", "", event.SendOptions{ID: id, Key: "b", Delay: delay}))
 	}
 	handled := send("handled", 0)
 	settleNext(b, "g", event.Ack, 0)
@@ -476,7 +476,7 @@ func TestCopy_KeepsLateGroupsAndOutdatedDeadLetters(t *testing.T) {
 		must(b.Send(t.Context(), "t", "wrong", options))
 		settleNext(b, "g", event.Reject, 0)
 		must(b.Send(t.Context(), "t", "corrected", options))
-		must(b.CreateGroupAt("t", "late", event.End, event.ByKey))
+		must(b.CreateGroup("t", "late", event.End, event.ByKey))
 
 		b = withPartitions(t, source, partitions, groups)
 		settleNext(b, "g", event.Ack, 0)
@@ -492,7 +492,7 @@ func TestCopy_ToOtherPartitionsGivesNoFreedIDBack(t *testing.T) {
 	source, b := withTopic(t, file.Options{}, 3, groups)
 	send := func(id string, partition int, delay time.Duration) event.Receipt {
 		o := event.SendOptions{ID: id, Partition: &partition, Delay: delay}
-		return must(b.SendWithReceipt(t.Context(), "t", fmt.Sprint(partition), o))
+		return must(b.Send(t.Context(), "t", fmt.Sprint(partition), o))
 	}
 	for _, id := range []string{"forgotten", "sent again", "cancelled"} {
 		send(id, 2, 0)
@@ -515,7 +515,7 @@ func TestCopy_ToOtherPartitionsKeepsNoIDOfTheHistory(t *testing.T) {
 	must(b.Retain("t", event.Retention{MaxBytes: 1000}))
 	must(b.SetIDWindow("t", 0))
 	isDuplicate := func(id string) bool {
-		return must(b.SendWithReceipt(t.Context(), "t", "", event.SendOptions{ID: id, Key: "b"})).Duplicate
+		return must(b.Send(t.Context(), "t", "", event.SendOptions{ID: id, Key: "b"})).Duplicate
 	}
 	for _, id := range []string{"settled", "replayed", "held back"} {
 		isDuplicate(id)
@@ -572,7 +572,7 @@ func TestCopy_ToFewerPartitionsLosesNoRetainedRecordThatEntersTheHistory(t *test
 	assert.Zero(t, status.History.Records, "its two records are open")
 	assert.Len(t, must(b.Peek("t", "", 0, 0, 9)), 3)
 	assert.Equal(t, []int{1, 3}, []int{status.Retained, status.Groups[0].Lag})
-	assert.True(t, must(b.SendWithReceipt(t.Context(), "t", "", event.SendOptions{ID: "id"})).Duplicate)
+	assert.True(t, must(b.Send(t.Context(), "t", "", event.SendOptions{ID: "id"})).Duplicate)
 	for _, want := range []string{"failing 2", "replayed 1", "retained 1"} {
 		r := settleNext(b, "g", event.Ack, 0)
 		assert.Equal(t, want, fmt.Sprint(r.Payload, " ", r.Attempt))
@@ -673,7 +673,7 @@ func TestCopy_KeepsDueTimesUnsettledRecordsAndReplays(t *testing.T) {
 	}
 	settleNext(b, "g", event.Ack, 0)
 	settleNext(b, "g", event.Retry, time.Hour)
-	must(b.CreateGroupAt("t", "report", event.Oldest))
+	must(b.CreateGroup("t", "report", event.Oldest))
 	for range 2 * capacity {
 		settleNext(b, "g", event.Ack, 0)
 		must(b.Send(t.Context(), "t", "beyond the capacity", event.SendOptions{Time: sceneTime}))

@@ -74,7 +74,7 @@ func fillReplayed(b *event.Broker) {
 	must(b.Retain("replayed", event.Retention{MaxBytes: 8000}))
 	for n := range capacity + 4 {
 		if n == 2 {
-			must(b.CreateGroupAt("replayed", "replay", event.Oldest))
+			must(b.CreateGroup("replayed", "replay", event.Oldest))
 		}
 		must(b.Publish("replayed", 0, fmt.Sprint(n)))
 		must(b.SeekTo("replayed", "live", event.End))
@@ -98,7 +98,7 @@ func findTickets(b *event.Broker) string {
 func sendToNewTopics(b *event.Broker) string {
 	var text strings.Builder
 	for _, id := range ticketIDs {
-		receipt := must(b.SendWithReceipt(context.Background(), "tickets", "", event.SendOptions{ID: id}))
+		receipt := must(b.Send(context.Background(), "tickets", "", event.SendOptions{ID: id}))
 		fmt.Fprintln(&text, "ticket", id, receipt.Offset, receipt.Duplicate)
 	}
 	fmt.Fprintln(&text, "replay of", must(b.Inspect("replayed")).Retained, "next", must(b.Publish("replayed", 0, "")))

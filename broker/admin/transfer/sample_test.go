@@ -92,7 +92,7 @@ func sendAgain(b *event.Broker) string {
 	var text strings.Builder
 	for id := range 60 {
 		skipAll(b)
-		receipt := must(b.SendWithReceipt(context.Background(), "t", "", event.SendOptions{ID: fmt.Sprint(id)}))
+		receipt := must(b.Send(context.Background(), "t", "", event.SendOptions{ID: fmt.Sprint(id)}))
 		fmt.Fprintln(&text, "id", id, receipt.Partition, receipt.Offset, receipt.Duplicate)
 	}
 	return text.String()

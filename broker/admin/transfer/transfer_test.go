@@ -187,7 +187,7 @@ func TestCopy_RefusesWhatTheTargetCannotHold(t *testing.T) {
 		`a record in the history of topic "t" does not fit`: {func(b *event.Broker) {
 			must(b.Retain("t", event.Retention{MaxBytes: 1000}))
 			send(b, 1, "\xff", event.SendOptions{})
-			must(b.CreateGroupAt("t", "g", event.End))
+			must(b.CreateGroup("t", "g", event.End))
 		}, Changes{Binary: new(false)}},
 		"wrong character": {func(b *event.Broker) { must(b.CreateGroup("t", "a.b")) },
 			Changes{KafkaLimits: new(false)}},
@@ -220,7 +220,7 @@ func TestCopy_CountsTheHistoryForNoLimit(t *testing.T) {
 	for range 3 {
 		must(b.Publish("t", 0, "x"))
 	}
-	must(b.CreateGroupAt("t", "g", event.End))
+	must(b.CreateGroup("t", "g", event.End))
 	must(b.Pause("t", "g"))
 	must(b.Publish("t", 0, "x"))
 	const size = broker.RecordBytes + 1

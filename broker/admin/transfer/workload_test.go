@@ -153,7 +153,7 @@ func (w *workload) step(group string) {
 			o.ID = fmt.Sprint(w.IntN(60))
 			o.Latest = n < 6
 		}
-		w.log(w.SendWithReceipt(context.Background(), "t", payload, o))
+		w.log(w.Send(context.Background(), "t", payload, o))
 	case n < 40:
 		w.log(w.Cancel("t", fmt.Sprint(w.IntN(60))))
 		w.log(w.SetIDWindow("t", []time.Duration{0, time.Hour, time.Hour, 2 * time.Hour}[w.IntN(4)]))
@@ -170,9 +170,9 @@ func (w *workload) step(group string) {
 			w.held[group] = held[1:]
 		}
 	case n < 98:
-		w.log(w.Redeliver("t", group, event.Deliveries(must(w.DeadLetters("t", group)))))
+		w.log(w.Redeliver("t", group, event.Deliveries(must(w.Failures("t", group)))))
 	case n < 99:
-		deadLetters := event.Deliveries(must(w.DeadLetters("t", group)))
+		deadLetters := event.Deliveries(must(w.Failures("t", group)))
 		w.log(w.Discard("t", group, deadLetters[:len(deadLetters)/2]))
 	default:
 		w.log(w.Seek("t", group, 0, must(w.Describe("t")).Partitions[0].Next))
@@ -195,7 +195,7 @@ func (w *workload) operate(group string) {
 	case n < 17:
 		w.log(w.Seek("t", group, 1, must(w.History("t")).Oldest[1]))
 	case n < 18:
-		w.log(w.CreateGroupAt("t", "late", start))
+		w.log(w.CreateGroup("t", "late", start))
 	default:
 		w.log(w.DeleteGroup("t", "late"))
 	}

@@ -79,7 +79,7 @@ func (c *creator) createGroups() (err error) {
 		if plan.start == nil {
 			created, err = c.broker.CreateGroup(plan.topic, group, plan.order)
 		} else {
-			created, err = c.broker.CreateGroupAt(plan.topic, group, *plan.start, plan.order)
+			created, err = c.broker.CreateGroup(plan.topic, group, *plan.start, plan.order)
 		}
 		if err != nil {
 			return fmt.Errorf("group %s: %w\n%s", group, err, c.text())

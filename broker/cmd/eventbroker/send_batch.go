@@ -97,7 +97,7 @@ func maySucceedWithFewer(err error) bool {
 func (b *batcher) send(ctx context.Context, records []inputRecord) ([]event.Receipt, error) {
 	t := b.target
 	if len(records) == 1 {
-		receipt, err := t.SendWithReceipt(ctx, t.topic, records[0].payload, records[0].options)
+		receipt, err := t.Send(ctx, t.topic, records[0].payload, records[0].options)
 		return []event.Receipt{receipt}, err
 	}
 	batch := make([]event.ProducerRecord, len(records))
@@ -111,5 +111,5 @@ func (b *batcher) send(ctx context.Context, records []inputRecord) ([]event.Rece
 	if wait := b.flags.options.Timeout; wait > 0 && b.flags.hasIDs() { // for the late answer of a cluster
 		ctx = remote.WithAnswerDeadline(ctx, time.Now().Add(wait))
 	}
-	return t.SendManyWithReceipts(ctx, t.topic, batch, event.SendManyOptions{})
+	return t.SendMany(ctx, t.topic, batch, event.SendManyOptions{})
 }

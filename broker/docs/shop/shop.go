@@ -49,7 +49,7 @@ func checkout(ctx context.Context, b *event.Broker, number, customer, item strin
 	if err != nil {
 		return false, err
 	}
-	sent, err := b.SendWithReceipt(ctx, "orders", string(payload), event.SendOptions{Key: customer, ID: id})
+	sent, err := b.Send(ctx, "orders", string(payload), event.SendOptions{Key: customer, ID: id})
 	return sent.Duplicate, err
 }
 

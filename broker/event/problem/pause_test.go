@@ -38,7 +38,7 @@ func TestProblems_NamesThePauseThatFillsAPartition(t *testing.T) {
 		s := newShop(t, 2)
 		must(s.CreateGroup("t", "billing", order))
 		s.send("a", "b")
-		must(s.CreateGroupAt("t", "innocent", event.End, order))
+		must(s.CreateGroup("t", "innocent", event.End, order))
 		must(s.Pause("t", "billing"))
 		must(s.Pause("t", "innocent"))
 		time.Sleep(time.Hour)

@@ -192,7 +192,7 @@ func (p *process) loop(stage stage, name string) error {
 	o := event.ConsumeOptions{Member: name, HandlerTimeout: p.timeout}
 	handler := func(_ context.Context, r *event.HeldRecord) error {
 		if p.failsInLoop(stage, r) {
-			r.Retry()
+			r.RetryBecause("")
 		}
 		return nil
 	}
@@ -204,7 +204,7 @@ func (p *process) loopOverBatches(stage stage, name string) error {
 	size := event.BatchOptions{Size: 8, Wait: batchWait}
 	handler := func(_ context.Context, batch event.Batch) error {
 		if p.failsInLoop(stage, batch...) {
-			batch.Retry()
+			batch.RetryBecause("")
 		}
 		return nil
 	}
@@ -261,7 +261,7 @@ func (p *process) perform(a *attempt, records []*event.HeldRecord) (err error) {
 		case failing:
 			err = errSick
 		case rejected:
-			records[i].Reject()
+			records[i].RejectBecause("")
 		}
 	}
 	for _, k := range a.tasks {

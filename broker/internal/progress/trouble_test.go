@@ -114,7 +114,7 @@ func (s *simulation) cause(t trouble) {
 		s.check(s.operator.Resume(t.stage.topic(), t.stage.group()))
 	case replay:
 		s.ledger.addReplay(audit)
-		s.check(s.operator.CreateGroupAt(audit.topic(), audit.group(), event.Oldest, s.orders[audit]))
+		s.check(s.operator.CreateGroup(audit.topic(), audit.group(), event.Oldest, s.orders[audit]))
 	case repairs:
 		s.repair()
 	case deployments:

@@ -125,7 +125,7 @@ func (t task) restart(b *event.Broker) {
 	before := describeOffsets(b, t.Key)
 	if before.committed == nil || chance(40) {
 		must(b.DeleteGroup(topic, t.Key))
-		must(b.CreateGroupAt(topic, t.Key, start, orderOf(t.Key)))
+		must(b.CreateGroup(topic, t.Key, start, orderOf(t.Key)))
 	} else {
 		seekTo(b, t.Key, start)
 	}

@@ -82,7 +82,7 @@ func (t task) bill(b *event.Broker) error {
 	return t.serve(b, topic, t.Key, func(_ context.Context, r *event.HeldRecord) error {
 		worstPoint()
 		if isPoison(r.ID()) {
-			r.RetryAfter(time.Hour)
+			r.RetryAfter(time.Hour, "")
 			return nil
 		}
 		fmt.Println(t.Name, "bills", t.Key, r.ID(), t.Name)

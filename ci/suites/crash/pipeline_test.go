@@ -186,7 +186,7 @@ func (r *rig) requireRemembered(records []event.ProducerRecord) {
 		require.EqualValues(r.t, len(records), status.IDs)
 	}
 	for batch := range slices.Chunk(records, taskCapacity) {
-		receipts, err := b.SendManyWithReceipts(r.t.Context(), stageTopic(0), batch, event.SendManyOptions{})
+		receipts, err := b.SendMany(r.t.Context(), stageTopic(0), batch, event.SendManyOptions{})
 		require.NoError(r.t, err)
 		for i, receipt := range receipts {
 			require.True(r.t, receipt.Duplicate, "the id %s is forgotten", batch[i].ID)
@@ -211,10 +211,10 @@ func (t task) send(b *event.Broker, records []event.ProducerRecord) ([]event.Rec
 	ctx, cancel := context.WithTimeout(context.Background(), longTimeout)
 	defer cancel()
 	if len(records) > 1 {
-		return b.SendManyWithReceipts(ctx, stageTopic(0), records, event.SendManyOptions{Timeout: event.Forever})
+		return b.SendMany(ctx, stageTopic(0), records, event.SendManyOptions{Timeout: event.Forever})
 	}
 	o := event.SendOptions{Key: records[0].Key, ID: records[0].ID, Timeout: event.Forever}
-	receipt, err := b.SendWithReceipt(ctx, stageTopic(0), records[0].Payload, o)
+	receipt, err := b.Send(ctx, stageTopic(0), records[0].Payload, o)
 	return []event.Receipt{receipt}, err
 }
 
@@ -247,7 +247,7 @@ func (t task) forward(b *event.Broker) error {
 			o.ID = record.ID() + "/next"
 		}
 		// The handler's context would end the send if the lease ends on a busy machine.
-		receipt, err := b.SendWithReceipt(context.Background(), stageTopic(t.Stage+1), record.Payload, o)
+		receipt, err := b.Send(context.Background(), stageTopic(t.Stage+1), record.Payload, o)
 		if err != nil {
 			return err
 		}

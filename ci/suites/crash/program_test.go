@@ -165,7 +165,7 @@ func work(b *event.Broker, name, group string, attempts, prefetch int) error {
 		}
 		// Some records fail once or take long. If the next record of the key does not wait, it overtakes them.
 		if group == byKey && n%32 == 5 && r.Attempt == 1 && attempts > 1 {
-			r.Retry()
+			r.RetryBecause("")
 			return nil
 		}
 		if group == byKey && n%32 == 7 {

@@ -131,10 +131,10 @@ func changeReminders(b *event.Broker, records []event.ProducerRecord, cancels bo
 	}
 	if len(records) == 1 {
 		o := event.SendOptions{ID: first.ID, Delay: first.Delay, Latest: first.Latest}
-		receipt, err := b.SendWithReceipt(context.Background(), topic, first.Payload, o)
+		receipt, err := b.Send(context.Background(), topic, first.Payload, o)
 		return []bool{!receipt.Duplicate}, err
 	}
-	receipts, err := b.SendManyWithReceipts(context.Background(), topic, records, event.SendManyOptions{})
+	receipts, err := b.SendMany(context.Background(), topic, records, event.SendManyOptions{})
 	for _, receipt := range receipts {
 		changed = append(changed, !receipt.Duplicate)
 	}

@@ -131,7 +131,7 @@ func (l *backlog) send(b *event.Broker) error {
 		if now.sent >= leastBacklog {
 			records = append(records, numbered(now.sent-leastBacklog/2))
 		}
-		receipts, err := b.SendManyWithReceipts(l.t.Context(), "t", records, event.SendManyOptions{Timeout: longTimeout})
+		receipts, err := b.SendMany(l.t.Context(), "t", records, event.SendManyOptions{Timeout: longTimeout})
 		if err != nil {
 			return err
 		}

@@ -29,7 +29,7 @@ func (r *round) createGroup() {
 	if !r.oneIn(3) {
 		start := r.drawStart()
 		r.logCall("create %s by %s at %d", g.name, g.order, start)
-		r.must(r.b.CreateGroupAt(r.topic, g.name, start, g.order))
+		r.must(r.b.CreateGroup(r.topic, g.name, start, g.order))
 		m := r.endMove(g, start)
 		r.observeAfterMove(g)
 		r.checkStart(g, m)

@@ -272,11 +272,11 @@ func (r *round) mayEnterSoon(id string) bool {
 
 func (r *round) sendItems(items []event.ProducerRecord) ([]event.Receipt, error) {
 	if len(items) > 1 {
-		return r.b.SendManyWithReceipts(r.t.Context(), r.topic, items, event.SendManyOptions{})
+		return r.b.SendMany(r.t.Context(), r.topic, items, event.SendManyOptions{})
 	}
 	p := items[0]
 	o := event.SendOptions{Key: p.Key, Partition: p.Partition, ID: p.ID, Delay: p.Delay, Latest: p.Latest}
-	receipt, err := r.b.SendWithReceipt(r.t.Context(), r.topic, p.Payload, o)
+	receipt, err := r.b.Send(r.t.Context(), r.topic, p.Payload, o)
 	return []event.Receipt{receipt}, err
 }
 

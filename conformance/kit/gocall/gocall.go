@@ -3,7 +3,6 @@
 package gocall
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -20,9 +19,6 @@ import (
 // capitals matches what a name in Go has in upper case.
 var capitals = regexp.MustCompile(`_id(_[a-z]|$)|(^|_)[a-z]`)
 
-// withReceipts has the methods whose result says whether a record is a duplicate.
-var withReceipts = map[string]string{"send": "SendWithReceipt", "send_many": "SendManyWithReceipts"}
-
 // Methods returns the operations of a system that are methods of the broker. For example,
 // create_topic is the method CreateTopic.
 func Methods(system string, broker any) map[string]any {
@@ -32,7 +28,7 @@ func Methods(system string, broker any) map[string]any {
 		name := capitals.ReplaceAllStringFunc(op.Name, func(s string) string {
 			return strings.ToUpper(strings.ReplaceAll(s, "_", ""))
 		})
-		if method := reflect.ValueOf(broker).MethodByName(cmp.Or(withReceipts[op.Name], name)); method.IsValid() {
+		if method := reflect.ValueOf(broker).MethodByName(name); method.IsValid() {
 			found[op.Name] = method.Interface()
 		}
 	}

@@ -65,7 +65,7 @@ func sendMoreIDs(b *event.Broker, records int) (time.Duration, error) {
 	if err != nil || records == 0 {
 		return longest, err
 	}
-	receipt, err := b.SendWithReceipt(context.Background(), idTopic, payload, event.SendOptions{ID: "order-0"})
+	receipt, err := b.Send(context.Background(), idTopic, payload, event.SendOptions{ID: "order-0"})
 	if err == nil && !receipt.Duplicate {
 		err = errors.New("the first id is forgotten")
 	}
@@ -86,7 +86,7 @@ func sendWithIDs(b *event.Broker, prefix string, records, step int) (longest tim
 		}
 		began := time.Now()
 		var receipts []event.Receipt
-		receipts, err = b.SendManyWithReceipts(context.Background(), idTopic, list, event.SendManyOptions{})
+		receipts, err = b.SendMany(context.Background(), idTopic, list, event.SendManyOptions{})
 		longest = max(longest, time.Since(began))
 		switch {
 		case err != nil:
