@@ -244,7 +244,8 @@ var optionOf = map[string]string{
 	"workers":         "The number of workers of a pool or a service. 0 for the default.",
 	"max_attempts":    "The maximum number of attempts. 0 for no limit.",
 	"retry_for":       "For how many milliseconds a failing record is retried.",
-	"at":              "The address for at, or an empty string for the surface's home. In reopen, true for at.",
+	"at":              "The address for at, or an empty string for the surface's home.",
+	"create":          "Whether at creates a missing broker. The default is true.",
 	"partition_count": "The number of partitions of a new topic. Without it, the number is 1.",
 	"groups":          "The groups that are created if they are missing.",
 	"backoff":         "How many milliseconds a partition backs off after the first failed attempt.",
@@ -270,10 +271,9 @@ var optionOf = map[string]string{
 	"throw":           "Payloads for which the filter throws an exception.",
 
 	// Only of reopen.
-	"capacity_per_partition": "The number of records that a partition can hold.",
-	"create":                 "Whether a missing file is created.",
-	"sync":                   "Whether all calls wait for the disk, also those that take or settle records.",
-	"sync_sends":             "Whether sends and operators' changes wait for the disk. The default is true.",
+	"capacity":   "The number of records that a partition can hold.",
+	"sync":       "Whether all calls wait for the disk, also those that take or settle records.",
+	"sync_sends": "Whether sends and operators' changes wait for the disk. The default is true.",
 }
 
 func structure(t *surface.Struct, side side) object {

@@ -18,18 +18,9 @@ cases:
     new: [1]
     steps:
       - {call: [reopen, other], returns: null}
-      - {call: [reopen, other, {capacity_per_partition: 1000000, max_payload: 1048576, binary: false, kafka_limits: true}], returns: null}
-      - {call: [reopen, other, {capacity_per_partition: 999999}], raises: invalid_argument}
+      - {call: [reopen, other, {capacity: 1000000, max_payload: 1048576, binary: false}], returns: null}
+      - {call: [reopen, other, {capacity: 999999}], raises: invalid_argument}
       - {call: [reopen, other, {max_bytes: 9223372036854775807}], raises: invalid_argument}
-
-  - id: file-default-capacity-without-kafka-limits
-    spec: [FI-01]
-    why: a million would be out of range
-    new: [1]
-    steps:
-      - {call: [reopen, other, {kafka_limits: false}], returns: null}
-      - {call: [create, shop.orders, 1], raises: invalid_argument}
-      - {call: [reopen, other, {capacity_per_partition: 1000}], returns: null}
 
   - id: file-keeps-capacity-and-max-payload
     spec: [FI-01]
@@ -71,12 +62,11 @@ cases:
     new: [2, {max_payload: 3, binary: true, kafka_limits: true, max_bytes: 500}]
     steps:
       - {call: [create, t, 1], returns: true}
-      - {call: [reopen, first, {capacity_per_partition: 3}], raises: invalid_argument}
+      - {call: [reopen, first, {capacity: 3}], raises: invalid_argument}
       - {call: [reopen, first, {max_payload: 4}], raises: invalid_argument}
       - {call: [reopen, first, {binary: false}], raises: invalid_argument}
-      - {call: [reopen, first, {kafka_limits: false}], raises: invalid_argument}
       - {call: [reopen, first, {max_bytes: 501}], raises: invalid_argument}
-      - {call: [reopen, first, {capacity_per_partition: 2, max_payload: 3, binary: true, kafka_limits: true, max_bytes: 500}], returns: null}
+      - {call: [reopen, first, {capacity: 2, max_payload: 3, binary: true, max_bytes: 500}], returns: null}
       - {call: [topics], returns: [t]}
 
   - id: file-refuses-options-that-it-lacks
@@ -85,22 +75,24 @@ cases:
     new: [2]
     steps:
       - {call: [reopen, first, {binary: true}], raises: invalid_argument}
-      - {call: [reopen, first, {kafka_limits: true}], raises: invalid_argument}
       - {call: [reopen, first, {max_bytes: 500}], raises: invalid_argument}
-      - {call: [reopen, first, {binary: false, kafka_limits: false}], returns: null}
+      - {call: [reopen, first, {binary: false}], returns: null}
 
   - id: file-is-not-created-by-a-refused-open
-    spec: [FI-01]
+    spec: [FI-01, AT-01]
     why: neither create false nor a wrong option leaves a broker behind
     new: [2]
     steps:
       - {call: [create, t, 1], returns: true}
       - {call: [reopen, other, {create: false}], raises: invalid_argument}
-      - {call: [reopen, other, {capacity_per_partition: -1}], raises: invalid_argument}
+      - {call: [reopen, other, {capacity: -1}], raises: invalid_argument}
       - {call: [reopen, other, {max_payload: 1048577}], raises: invalid_argument}
       - {call: [reopen, other, {create: false}], raises: invalid_argument}
       - {call: [reopen, first, {create: false}], returns: null}
       - {call: [topics], returns: [t]}
+      - {call: [reopen, other, {create: true}], returns: null}
+      - {call: [reopen, other, {create: false}], returns: null}
+      - {call: [topics], returns: []}
 
   - id: file-keeps-records-and-offsets
     spec: [FI-02]

@@ -16,12 +16,16 @@ type atOptions struct {
 	MaxPayload int
 	Binary     *bool
 	MaxBytes   int64
+	Create     *bool
+	Sync       bool
+	SyncSends  *bool
 }
 
 // openAt returns the broker at the address of the options. An empty address means memory.
 func openAt(capacity int, o atOptions) (*event.Broker, error) {
 	return eventbroker.At(context.Background(), cmp.Or(o.At, "memory:"), eventbroker.Options{
 		Capacity: capacity, MaxPayload: o.MaxPayload, Binary: o.Binary, MaxBytes: o.MaxBytes, Lease: time.Hour,
+		NoCreate: isFalse(o.Create), Sync: o.Sync, NoSync: !o.Sync && (withoutSync || isFalse(o.SyncSends)),
 	})
 }
 
@@ -36,18 +40,23 @@ func fromAt(systemOf func(*event.Broker) system) func(int, atOptions) (system, e
 	}
 }
 
-// hasAt reports whether the arguments of a constructor have the option at.
-func hasAt(arguments []any) bool {
+func isFalse(option *bool) bool { return option != nil && !*option }
+
+// optionsOf returns the options among the arguments of a constructor, or nil.
+func optionsOf(arguments []any) object {
 	if len(arguments) != 2 {
-		return false
+		return nil
 	}
 	options, _ := arguments[1].(object)
-	return options[surface.At] != nil
+	return options
 }
+
+// hasAt reports whether the arguments of a constructor have the option at.
+func hasAt(arguments []any) bool { return optionsOf(arguments)[surface.At] != nil }
 
 // setHome replaces an empty address in the arguments of a constructor.
 func setHome(arguments []any, address string) {
-	if hasAt(arguments) && arguments[1].(object)[surface.At] == "" {
-		arguments[1].(object)[surface.At] = address
+	if options := optionsOf(arguments); options[surface.At] == "" {
+		options[surface.At] = address
 	}
 }

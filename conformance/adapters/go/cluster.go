@@ -36,18 +36,18 @@ func run() (err error) {
 			err = errors.Join(err, replica.Close())
 		}
 	}()
-	if flag.NArg() > 0 {
-		return proxy(servers.URL(), flag.Args())
-	}
 	offered := offer{fmt.Sprint("cluster-r", *count), unmodelled(), map[string]any{
 		"event":   connector(servers.URL(), natscluster.Connect, eventSystem),
 		"message": connector(servers.URL(), natscluster.ConnectMessage, func(b *message.Broker) system { return system{operations: messageOperations(b)} }),
 	}, fromAt(eventSystem)}
+	if flag.NArg() > 0 {
+		return proxy(servers.URL(), offered, flag.Args())
+	}
 	return serve(os.Stdin, os.Stdout, inCluster(servers.URL(), offered.answer))
 }
 
-// proxy runs the adapter of another language, which connects to the url, and passes requests and answers on.
-func proxy(url string, command []string) error {
+// proxy runs the adapter of another language, and forwards the requests to it.
+func proxy(url string, home offer, command []string) error {
 	other, err := startChild(command, "CONFORM_CLUSTER_URL="+url)
 	if err != nil {
 		return err
@@ -56,7 +56,7 @@ func proxy(url string, command []string) error {
 		if _, ok := request["hello"]; ok {
 			return other.helloIn("cluster", request)
 		}
-		return other.ask(request)
+		return forward(other.ask, request, home, url+"/"+clusterName)
 	}))
 	return errors.Join(err, other.close())
 }

@@ -1,10 +1,10 @@
 // Command adapter-go runs the Go packages of the brokers for the conformance kit. With
 // --handles it is the surface go-handles, which looks up topics and consumers of the
 // event broker once. With --file it is the surface file, whose event broker is in a file; if a
-// command follows, that adapter opens the file instead.
+// command follows, that adapter opens the file with at, and makes the calls.
 //
 // With the build tag "cluster" it is adapter-cluster, which starts NATS servers and connects
-// to them; if a command follows its flags, that adapter connects instead. The tag keeps NATS out of adapter-go.
+// to them; if a command follows its flags, that adapter makes the calls. The tag keeps NATS out of adapter-go.
 //
 // With CONFORM_PREFETCH=1, each service has prefetch, unless its case sets that option. With CONFORM_NO_SYNC=1, sends
 // to a file do not wait for the disk. Both also apply to the adapter that follows. With CONFORM_SMALL_BLOCKS=1, a

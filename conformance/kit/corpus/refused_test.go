@@ -247,6 +247,7 @@ func TestReadFile_RefusesFiles(t *testing.T) {
 		{event, "[2]", "[{max_payload: 3}, 2]", "6: new takes (capacity_per_partition), 2 arguments are given", false},
 		{event, "[2]", "[2, {max_payload: null}]", "6: integer expected, not null", false},
 		{event, "[2]", "[2, {max_paylod: 3}]", `6: unknown key "max_paylod"`, false},
+		{event, "[2]", "[2, {create: false}]", "6: new: the option create needs the option at", true},
 		{event, "[2]", "[1e3]", "6: integer expected, not 1e3", true},
 		{pubsub, "[]", "[3, {max_attempts: 1}]", "6: new takes (), 1 arguments are given", false},
 		{pubsub, "[]", "[{workers: -0}]", "6: integer expected, not -0", true},

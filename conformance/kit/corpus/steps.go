@@ -36,6 +36,9 @@ func (r *reader) constructor(c *Case, n *yaml.Node, fields map[string]*yaml.Node
 	if options != nil {
 		c.Options = r.options(options, "options", system.AllOptions())
 		r.binary = c.Options[surface.Binary] == true
+		if c.Options[surface.Create] != nil && c.Options[surface.At] == nil {
+			r.fail(options.Line, "new: the option create needs the option at")
+		}
 	}
 	c.New = r.arguments(list.Line, "new", args, system.New)
 }

@@ -17,7 +17,7 @@ const (
 	Prefetch     = "prefetch"      // serve has the option prefetch
 	File         = "file"          // the event broker is in a file, and the steps reopen and backup exist
 	SyncSends    = "sync_sends"    // reopen has the option sync_sends
-	At           = "at"            // the event broker's constructor and reopen have the option at
+	At           = "at"            // the event broker's constructor has the options at and create
 	CreateWith   = "create_with"   // the operation create_with exists
 	RetryFor     = "retry_for"     // serve and consume have the option retry_for
 	NoLimit      = "no_limit"      // serve and consume take max_attempts 0 for no limit
@@ -45,6 +45,9 @@ const (
 	// features above, it belongs to the core.
 	PubSubThreads = "pubsub_threads"
 )
+
+// Create is an option of the event broker's constructor, but only beside [At].
+const Create = "create"
 
 // FirstFile is the name of the file in which a case begins.
 const FirstFile = "first"
@@ -229,8 +232,7 @@ func fileOperations() []Operation {
 	file := Param{"file", &Choice{"file name", []any{FirstFile, "other", "copy"}, false}}
 	return withFeature(File, []Operation{
 		{Name: "reopen", Params: []Param{file}, Returns: Null, Options: []Param{
-			{"capacity_per_partition", Int32}, maxPayload, {Binary, Bool}, {KafkaLimits, Bool}, maxBytes, {"create", Bool}, {"sync", Bool},
-			{SyncSends, Bool}, {At, Flag},
+			{"capacity", Int32}, maxPayload, {Binary, Bool}, maxBytes, {Create, Bool}, {"sync", Bool}, {SyncSends, Bool},
 		}},
 		{Name: "backup", Params: []Param{file}, Returns: Null, Ownerless: true},
 	})

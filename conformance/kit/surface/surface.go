@@ -449,7 +449,7 @@ var Systems = []System{
 			},
 		},
 		Unmodelled:        slices.Concat(serviceOperations(), fileOperations(), []Operation{createWith, problems}),
-		UnmodelledOptions: []Param{{At, String}},
+		UnmodelledOptions: []Param{{At, String}, {Create, Bool}},
 	},
 	{
 		Name:    "message",
