@@ -54,7 +54,6 @@ func main() {
 	flag.BoolVar(&o.list, "list", false, "only print the commit of --against and the experiments")
 	flag.BoolVar(&o.noJava, "no-java", false, "leave out the rows of Java")
 	flag.Parse()
-	o.translate()
 	if err := o.run(); err != nil {
 		fmt.Fprintln(os.Stderr, "ci/bench:", err)
 		os.Exit(1)

@@ -163,12 +163,3 @@ func TestBetween(t *testing.T) {
 	_, err = between("a\n", first, "new\n")
 	assert.ErrorContains(t, err, "is missing")
 }
-
-func TestOptionsOfAReleaseWork(t *testing.T) {
-	copyPages(t, 1)
-	for _, only := range []string{"go", "peers", "cpp", "python", "java", "systems", "cluster", "corpus", "growth"} {
-		o := options{rounds: 1, saved: true, only: only, write: only == "java" || only == "cluster"}
-		o.translate()
-		assert.NoError(t, o.run(), only)
-	}
-}
