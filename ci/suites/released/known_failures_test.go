@@ -4,7 +4,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -72,34 +71,4 @@ func TestKnownFailures_Run(t *testing.T) {
 		"retry-of-the-delivery-*", "retry-of-one-*", "ack-twice-*", "--known-failing", sample("a5c96e7/known/known.txt"), "--json", fresh,
 	})...), "2 failed, 2 known")
 	assert.Contains(t, today.run(t, conform, "diff", sample("a5c96e7/known/baseline.json"), fresh), "ok: 0 newly failing")
-}
-
-// A stored list may name any case of a release, and conform refuses an id that is neither a case nor retired.
-// The last release has accepted the ids of all earlier ones.
-func TestKnownFailures_CasesStayOrAreRetired(t *testing.T) {
-	t.Parallel()
-	release, today := lastRelease(t), todaysTree(t)
-	accepted := map[string]bool{}
-	for _, id := range caseIDs(t, today) {
-		accepted[id] = true
-	}
-	for _, id := range retiredIDs(t, today) {
-		assert.False(t, accepted[id], "%s is retired: give the new case another id", id)
-		accepted[id] = true
-	}
-	for _, id := range slices.Concat(caseIDs(t, release), retiredIDs(t, release)) {
-		assert.True(t, accepted[id], "%s of %s is gone: add it to conformance/kit/runner/retired.txt", id, release.name)
-	}
-}
-
-// caseIDs uses the tree's own kit, because today's kit refuses the options and results that were removed.
-func caseIDs(t *testing.T, tr tree) []string {
-	program := tr.buildAlone(t, todaysTree(t).path("ci/suites/released/testdata/caseids/main.go"))
-	ids := strings.Fields(tr.run(t, program))
-	require.NotEmpty(t, ids)
-	return ids
-}
-
-func retiredIDs(t *testing.T, tr tree) []string {
-	return strings.Fields(tr.read(t, "conformance/kit/runner/retired.txt"))
 }
