@@ -22,8 +22,8 @@ func (l outputLister) listCheckedCopy() {
 
 // listKeyField lists a send that takes the keys from the records.
 func (l outputLister) listKeyField() {
+	l.createBroker("create keys.db orders billing")
 	for _, line := range []string{
-		"create keys.db orders billing --like-at",
 		`send keys.db orders {"customer":"ann"} {"customer":7} --key-field customer`,
 		`send keys.db orders {"customer":"bob"} {"n":1} --key-field customer`,
 		`send keys.db orders {"customer":"bob"} --key-field customer --key k`,

@@ -80,9 +80,9 @@ func (l outputLister) startUntil(pattern string, args ...string) string {
 	return found[0]
 }
 
-// command runs eventbroker with the words of the line and then the addresses, which are no part of its name.
-func (l outputLister) command(line string, addresses ...string) {
-	args := slices.Concat([]string{"--json", "--yes", "--timeout=2m"}, strings.Fields(line), addresses)
+// command runs eventbroker with the words of the line and then the further words, which are no part of its name.
+func (l outputLister) command(line string, further ...string) {
+	args := slices.Concat([]string{"--json", "--yes", "--timeout=2m"}, strings.Fields(line), further)
 	c := l.tree.command(l.t, l.tree.build(l.t, commandFolder), args...)
 	c.Dir = l.folder
 	c.Env = append(c.Env, "EVENTBROKER_TEST_FILE=roomy") // a nearly full disk would fail status --check
@@ -97,6 +97,18 @@ func (l outputLister) command(line string, addresses ...string) {
 	}
 	if err != nil {
 		l.t.Log(err)
+	}
+}
+
+// lastWithLikeAt is the last release whose command creates a broker only with a flag.
+const lastWithLikeAt = "a5c96e7"
+
+// createBroker runs a command create whose broker is missing.
+func (l outputLister) createBroker(line string) {
+	if l.tree.name == lastWithLikeAt {
+		l.command(line, "--like-at")
+	} else {
+		l.command(line)
 	}
 }
 
@@ -122,11 +134,11 @@ func (l outputLister) listFileCommands() {
 		"seek shop.db orders audit --to end",
 		"delete shop.db orders audit",
 		"delete shop.db mails",
-		"create new.db orders billing --partitions 2 --new-broker",
-		"status new.db --check",
 	} {
 		l.command(line)
 	}
+	l.createBroker("create new.db orders billing --partitions 2 --order partition")
+	l.command("status new.db --check")
 }
 
 func (l outputLister) write(name, content string) {

@@ -11,8 +11,8 @@ import (
 
 // listOperations lists the commands, the routes and the metrics for ids, pauses and a history.
 func (l outputLister) listOperations() {
+	l.createBroker("create past.db orders billing audit --partitions 1 --order partition --id-window 2h --retain 7d --retain-bytes 1MB")
 	for _, line := range []string{
-		"create past.db orders billing audit --partitions 1 --new-broker --id-window 2h --retain 7d --retain-bytes 1MB",
 		"create past.db orders --id-window 3h",
 		"send past.db orders first --id a --key k",
 		"send past.db orders again --id a",
@@ -27,7 +27,7 @@ func (l outputLister) listOperations() {
 		"seek past.db orders billing --to end",
 		"seek past.db orders audit --to end",
 		"seek past.db orders audit --to 1h",
-		"create past.db orders report --start oldest",
+		"create past.db orders report --start oldest --order partition",
 		"retain past.db orders",
 		"retain past.db orders --for 8d --max-bytes 2MB",
 		"peek past.db orders --since 1h",

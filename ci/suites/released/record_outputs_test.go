@@ -11,8 +11,8 @@ import (
 // listRecordCommands lists the commands and the flags for single records, for input files and for a repair's scope.
 func (l outputLister) listRecordCommands() {
 	l.write("lines.txt", "heading\ncaf\xe9\ntea\n")
+	l.createBroker("create ids.db orders billing audit")
 	for _, line := range []string{
-		"create ids.db orders billing audit --like-at",
 		"send ids.db orders --file lines.txt --encoding windows-1252 --from-line 2",
 		"send ids.db orders --file lines.txt --encoding windows-1252 --whole --id a",
 		"send ids.db orders --file missing.txt",

@@ -11,7 +11,7 @@ import (
 
 // listSearchAndLimits lists the search for an id, and the keys and metrics of a broker with max_bytes.
 func (l outputLister) listSearchAndLimits() {
-	l.command("create limited.db orders billing --like-at --max-bytes 1MB")
+	l.createBroker("create limited.db orders billing --max-bytes 1MB")
 	l.command("send limited.db orders first --id a")
 	l.command("status limited.db")
 	addresses := l.serve("web", "limited.db")
