@@ -34,9 +34,9 @@ func (t task) record(b *event.Broker) error {
 		for i := range 3 {
 			key, when := fmt.Sprint(t.Name, "-", i), time.Now().Add(-rand.N(10*time.Millisecond))
 			o := event.SendOptions{Key: key, Time: when, Timeout: event.Forever}
-			position := must(b.Send(context.Background(), topic, payload(key, n), o))
+			sent := must(b.Send(context.Background(), topic, payload(key, n), o))
 			worstPoint()
-			t.report("saw", entry{position, key, n, when.UnixMilli()})
+			t.report("saw", entry{event.Position{Partition: sent.Partition, Offset: sent.Offset}, key, n, when.UnixMilli()})
 		}
 	}
 }

@@ -43,7 +43,7 @@ func TestHistory_AboveItsSizeWithAPartlySettledSegment(t *testing.T) {
 	for i, n := range numbers {
 		key := fmt.Sprint("key-", i)
 		at := must(b.Send(t.Context(), topic, payload(key, n), event.SendOptions{Key: key, Partition: new(1)}))
-		l.saw(entry{Position: at, Key: key, N: n})
+		l.saw(entry{Position: event.Position{Partition: at.Partition, Offset: at.Offset}, Key: key, N: n})
 	}
 	wasAbove := false
 	for _, record := range must(c.NextAt(nil, len(numbers), time.Now())).Records {

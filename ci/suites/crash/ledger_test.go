@@ -140,7 +140,7 @@ func (l *ledger) settled(worker string, s stream, n int) {
 
 // balance checks an idle group: it has got each record that was sent, and has exactly the rejected ones as
 // dead letters. It may also have got the record during whose send a publisher was killed.
-func (l *ledger) balance(group string, letters []event.ConsumerRecord) {
+func (l *ledger) balance(group string, failures []event.Failure) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for key, sent := range l.sent {
@@ -154,9 +154,9 @@ func (l *ledger) balance(group string, letters []event.ConsumerRecord) {
 		}
 	}
 	listed := map[letter]bool{}
-	for _, r := range letters {
-		it := letterOf(group, r)
-		if !l.letters[it] || listed[it] || r.Payload != payload(it.key, it.n) {
+	for _, f := range failures {
+		it := letterOf(group, f.Record)
+		if !l.letters[it] || listed[it] || f.Record.Payload != payload(it.key, it.n) {
 			l.complain("the dead letter %v is unexpected, double or changed", it)
 		}
 		listed[it] = true

@@ -173,7 +173,7 @@ func work(b *event.Broker, name, group string, attempts, prefetch int) error {
 		}
 		fmt.Println(name, "took", key, n)
 		if isRejected(n) {
-			settle = r.Reject
+			settle = func() bool { return r.RejectBecause("as planned") }
 		} else if prefetch > 0 {
 			return nil
 		}

@@ -346,14 +346,14 @@ func (r *rig) drain() (letters int) {
 	}
 	r.kill(r.running...)
 	for _, group := range r.groups {
-		list, err := b.DeadLetters(topic, group)
+		list, err := b.Failures(topic, group)
 		require.NoError(r.t, err)
 		letters += len(list)
 		r.ledger.balance(group, list)
 		var deliveries []int64
 		for i := 0; i < len(list); i += 2 {
-			deliveries = append(deliveries, list[i].Delivery)
-			r.ledger.locked(func() { delete(r.ledger.letters, letterOf(group, list[i])) })
+			deliveries = append(deliveries, list[i].Record.Delivery)
+			r.ledger.locked(func() { delete(r.ledger.letters, letterOf(group, list[i].Record)) })
 		}
 		discarded, err := b.Discard(topic, group, deliveries)
 		require.NoError(r.t, err)

@@ -58,7 +58,7 @@ func TestAsyncio(t *testing.T) {
 func TestCluster_Asyncio(t *testing.T) {
 	useKit(t)
 	forSeeds(t, 1, func(t *testing.T, seed uint64) {
-		playUnawaited(t, seed, plan{Home: "cluster", Address: startCluster(t)})
+		playUnawaited(t, seed, plan{Home: "cluster", Address: startCluster(t) + "/" + clusterName, Sync: "sends"})
 	})
 }
 

@@ -129,9 +129,7 @@ func (r *round) forgetDeliveries(g *group, of ...string) {
 }
 
 func (r *round) redeliver(g *group) {
-	letters, err := r.b.DeadLetters(r.topic, g.name)
-	r.must(err)
-	for _, letter := range letters {
+	for _, letter := range r.deadLetters(g) {
 		dead := r.find(letter.Payload)
 		if !slices.Contains(g.owed, dead) && !slices.Contains(g.again, dead) {
 			r.logCall("redeliver %v to %s", dead, g.name)

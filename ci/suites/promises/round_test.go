@@ -186,9 +186,17 @@ func (r *round) observeDelayed() {
 }
 
 func (r *round) observeGroup(g *group) {
-	letters, err := r.b.DeadLetters(r.topic, g.name)
-	r.must(err)
+	letters := r.deadLetters(g)
 	r.sawGroup(g, r.peek(g.name), r.findAll(letters))
+}
+
+func (r *round) deadLetters(g *group) (letters []event.ConsumerRecord) {
+	failures, err := r.b.Failures(r.topic, g.name)
+	r.must(err)
+	for _, failure := range failures {
+		letters = append(letters, failure.Record)
+	}
+	return letters
 }
 
 // peek returns only records of which the ledger knows that they have entered the topic.

@@ -5,6 +5,7 @@ package released_test
 import (
 	"fmt"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -18,9 +19,18 @@ import (
 // clusterPrograms has the paths of the replica and of testdata/client in one version.
 type clusterPrograms struct{ replica, client string }
 
+// lastWithDeadLetters is the last release whose event broker has the method DeadLetters.
+const lastWithDeadLetters = "a5c96e7"
+
 // buildCluster builds both programs. Without flags, it shares the replica with other tests.
 func buildCluster(t *testing.T, tr tree, flags ...string) clusterPrograms {
-	client := tr.buildAlone(t, todaysTree(t).path("ci/suites/released/testdata/client/main.go"), flags...)
+	folder, letters := todaysTree(t).path("ci/suites/released/testdata/client")+"/", "failures.go"
+	names := releaseNames(t)
+	if slices.Contains(names[:slices.Index(names, lastWithDeadLetters)+1], tr.name) {
+		letters = "dead_letters.go"
+	}
+	client, err := compileGo(t, tr, slices.Concat(flags, []string{folder + "main.go", folder + letters})...)
+	require.NoError(t, err)
 	if len(flags) == 0 {
 		return clusterPrograms{tr.build(t, replicaFolder), client}
 	}

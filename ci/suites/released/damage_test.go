@@ -149,8 +149,12 @@ func requireSound(t *testing.T, program string, args ...string) {
 
 // requireTrouble requires the dead letters and the failing records of fillWithTrouble.
 func requireTrouble(t *testing.T, b *event.Broker) {
-	dead, err := b.DeadLetters("t", "g")
+	failures, err := b.Failures("t", "g")
 	require.NoError(t, err)
+	var dead []event.ConsumerRecord
+	for _, failure := range failures {
+		dead = append(dead, failure.Record)
+	}
 	require.Len(t, dead, troubledRecords/8)
 	_, err = b.JoinWith("t", "g", "m", event.Rules{Order: event.ByKey})
 	require.NoError(t, err)

@@ -27,7 +27,7 @@ async def slow(home: str, path: str, records: int) -> None:
     async def handle(_: object) -> None:
         await asyncio.sleep(0.1)
 
-    broker = await EventBroker.aopen(path, sync=False) if home == "file" else EventBroker(1000)
+    broker = await EventBroker.aat(path, sync=False) if home == "file" else EventBroker(1000)
     async with broker:
         await broker.acreate("orders", 6)
         await broker.acreate_group("orders", "billing", order="key")

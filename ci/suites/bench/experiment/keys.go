@@ -142,7 +142,7 @@ func sendFor(b *event.Broker, d time.Duration, perMille int) error {
 				return err
 			}
 		}
-		letters, err := b.DeadLetters(topic, group)
+		letters, err := b.Failures(topic, group)
 		if err == nil && len(letters) > 0 {
 			_, err = b.Discard(topic, group, event.Deliveries(letters))
 		}

@@ -103,11 +103,10 @@ func handles() sender {
 	must(b.Create(topic, 1))
 	t := must(b.Topic(topic))
 	c := must(t.Join(group, member))
-	room := make([]event.Record, 0, 1)
 	return func(payload string, count int) {
 		for range count {
 			must(t.Publish(0, payload))
-			r := must(c.AppendPoll(room, 1))[0]
+			r := must(c.Poll(1))[0]
 			handle(r.Payload)
 			must(c.Ack(0, r.Offset))
 		}

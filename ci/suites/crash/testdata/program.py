@@ -30,7 +30,7 @@ def _handle(record: HeldRecord[str]) -> None:
     _report(f"settled {record.key} {n}")
 
 
-broker = EventBroker.open(path, sync="sends" if sync == "sends" else sync == "true")
+broker = EventBroker.at(path, create=False, sync="sends" if sync == "sends" else sync == "true")
 if role == "publisher":
     _report("ready")
     for n in itertools.count(1):

@@ -17,18 +17,15 @@ LONG_TIMEOUT = 600  # seconds
 
 def connect(plan: dict[str, Any]) -> EventBroker:
     """Return a broker in the home that the plan names."""
-    home, capacity = plan["Home"], plan["Capacity"]
-    if home == "memory":
-        return EventBroker(capacity)
-    if home == "cluster":
-        return EventBroker.connect(
-            plan["Address"],
-            name="promises",
-            capacity=capacity,
-            timeout=LONG_TIMEOUT,
-            lease=LONG_TIMEOUT,
-        )
-    return EventBroker.open(plan["Address"], capacity, sync=plan["Sync"], timeout=LONG_TIMEOUT)
+    if plan["Home"] == "memory":
+        return EventBroker(plan["Capacity"])
+    return EventBroker.at(
+        plan["Address"],
+        capacity=plan["Capacity"],
+        sync=plan["Sync"],
+        timeout=LONG_TIMEOUT,
+        lease=LONG_TIMEOUT,
+    )
 
 
 async def make(broker: EventBroker, topic: Topic, call: dict[str, Any]) -> dict[str, Any]:

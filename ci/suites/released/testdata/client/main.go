@@ -1,4 +1,5 @@
-// Command client uses a cluster. The tests build it with each release, so it uses only the calls of 0.1.0.
+// Command client uses a cluster. The tests build it with each release, so it uses only calls that all releases have.
+// They add either dead_letters.go or failures.go, whichever fits the release.
 //
 //	client URL fill        makes records, groups and dead letters in both brokers
 //	client URL dump        prints the state that fill has made
@@ -74,7 +75,7 @@ func dump(b *event.Broker, m *message.Broker) {
 				description.Partitions[i].Earliest, description.Partitions[i].Next)
 		}
 	}
-	for _, r := range must(b.DeadLetters("orders", "billing")) {
+	for _, r := range deadLetters(b, "orders", "billing") {
 		fmt.Printf("%d %d %q %q %d %d\n", r.Partition, r.Offset, r.Payload, r.Attributes, r.Attempt, r.Delivery)
 	}
 	for _, letter := range must(m.DeadLetters("mails", "post")) {

@@ -52,8 +52,12 @@ func look(b *event.Broker) {
 	must(b.Poll("orders", "work", "nobody", 1))
 	check(b.Backup(os.Args[1] + ".backup"))
 	g := must(b.Describe("orders")).Groups[0]
+	var dead []event.ConsumerRecord
+	for _, failure := range must(b.Failures("orders", "work")) {
+		dead = append(dead, failure.Record)
+	}
 	fmt.Println("members", g.Members, "committed", g.Partitions[0].Committed, "lag", g.Partitions[0].Lag, "attempts", g.Partitions[0].Attempts,
-		"dead", must(b.DeadLetters("orders", "work")))
+		"dead", dead)
 }
 
 func wait(b *event.Broker) {
