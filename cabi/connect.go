@@ -10,64 +10,35 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
+	"github.com/eventbroker/eventbroker/broker/message"
 )
-
-//export shim_go_event_connect
-func shim_go_event_connect(
-	url, name string, capacity C.int64_t, options C.eb_connect_options, handle *C.uint64_t,
-) C.int64_t {
-	return connect(withLimit(natscluster.Connect, capacity), url, name, &options, handle)
-}
 
 //export shim_go_message_connect
 func shim_go_message_connect(
 	url, name string, maxAttempts C.int64_t, options C.eb_connect_options, handle *C.uint64_t,
 ) C.int64_t {
-	return connect(withLimit(natscluster.ConnectMessage, maxAttempts), url, name, &options, handle)
-}
-
-//export shim_go_event_connect_existing
-func shim_go_event_connect_existing(
-	url, name string, options C.eb_connect_options, adopted *C.eb_event_options, handle *C.uint64_t,
-) C.int64_t {
-	return connect(adopting(natscluster.ConnectExisting, adopted), url, name, &options, handle)
+	return connect(url, name, &options, handle, func(url, name string, o natscluster.Options) (*message.Broker, error) {
+		return natscluster.ConnectMessage(context.Background(), url, name, int(maxAttempts), o)
+	})
 }
 
 //export shim_go_message_connect_existing
 func shim_go_message_connect_existing(
-	url, name string, options C.eb_connect_options, adopted *C.eb_event_options, handle *C.uint64_t,
+	url, name string, options C.eb_connect_options, adopted *C.eb_message_options, handle *C.uint64_t,
 ) C.int64_t {
-	return connect(adopting(natscluster.ConnectExistingMessage, adopted), url, name, &options, handle)
-}
-
-// A connector returns a broker in a cluster.
-type connector[Broker any] func(ctx context.Context, url, name string, o natscluster.Options) (Broker, error)
-
-// withLimit returns a connector that passes the capacity or max_attempts to open.
-func withLimit[Broker any](
-	open func(context.Context, string, string, int, natscluster.Options) (Broker, error), limit C.int64_t,
-) connector[Broker] {
-	return func(ctx context.Context, url, name string, o natscluster.Options) (Broker, error) {
-		return open(ctx, url, name, int(limit), o)
-	}
-}
-
-// adopting returns a connector that also writes the options of the broker to *adopted.
-func adopting[Broker interface{ Options() broker.Options }](
-	open connector[Broker], adopted *C.eb_event_options,
-) connector[Broker] {
-	return func(ctx context.Context, url, name string, o natscluster.Options) (Broker, error) {
-		b, err := open(ctx, url, name, o)
+	return connect(url, name, &options, handle, func(url, name string, o natscluster.Options) (*message.Broker, error) {
+		b, err := natscluster.ConnectExistingMessage(context.Background(), url, name, o)
 		if err == nil {
-			putOptions(adopted, b.Options())
+			putOptions((*C.eb_event_options)(adopted), b.Options())
 		}
 		return b, err
-	}
+	})
 }
 
-// connect connects to a broker in a cluster and writes its handle to *handle.
-func connect[Broker any](
-	open connector[Broker], url, name string, o *C.eb_connect_options, handle *C.uint64_t,
+// connect calls open with copies of the arguments, and writes the handle of the broker to *handle.
+func connect(
+	url, name string, o *C.eb_connect_options, handle *C.uint64_t,
+	open func(url, name string, o natscluster.Options) (*message.Broker, error),
 ) (result C.int64_t) {
 	defer recoverPanic(&result)
 	refreshEnvironment()
@@ -84,10 +55,7 @@ func connect[Broker any](
 	if err := cmp.Or(err, kept.err); err != nil {
 		return report(err)
 	}
-	var warnings connectionLog
-	var opened uint64
-	defer func() { warnings.endOpening(opened, o.log) }()
-	b, err := open(context.Background(), url, name, natscluster.Options{
+	b, err := open(url, name, natscluster.Options{
 		MaxPayload:  common.MaxPayload,
 		Binary:      common.Binary,
 		KafkaLimits: common.KafkaLimits,
@@ -95,13 +63,11 @@ func connect[Broker any](
 		Timeout:     duration(o.timeout),
 		Lease:       duration(o.lease),
 		Security:    security,
-		Logger:      warnings.logger(),
 	})
 	if err != nil {
 		return report(err)
 	}
-	opened = handles.addMarked(b, connected)
-	*handle = C.uint64_t(opened)
+	*handle = C.uint64_t(handles.addMarked(b, connected))
 	return C.EB_OK
 }
 

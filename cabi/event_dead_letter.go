@@ -6,7 +6,6 @@ import "C"
 import (
 	"encoding/binary"
 	"math"
-	"strconv"
 	"time"
 	"unsafe"
 
@@ -32,17 +31,6 @@ func shim_go_event_settle_with(
 	})
 }
 
-//export shim_go_event_dead_letters
-func shim_go_event_dead_letters(handle C.uint64_t, topic, group string, buf unsafe.Pointer, room C.int64_t) C.int64_t {
-	return call(handle, func(b *event.Broker) (int64, error) {
-		deadLetters, err := b.DeadLetters(topic, group)
-		if err != nil {
-			return 0, err
-		}
-		return putAllRecords(buf, room, deadLetters)
-	})
-}
-
 //export shim_go_event_failures
 func shim_go_event_failures(handle C.uint64_t, topic, group string, buf unsafe.Pointer, room C.int64_t) C.int64_t {
 	return call(handle, func(b *event.Broker) (int64, error) {
@@ -63,25 +51,6 @@ func putFailures(buf unsafe.Pointer, room C.int64_t, failures []event.Failure) (
 	}, func(f *event.Failure) [4]string {
 		return [4]string{f.Record.Payload, string(f.Record.Attributes), f.Reason, f.Member}
 	})
-}
-
-//export shim_go_event_deliveries
-func shim_go_event_deliveries(headers unsafe.Pointer, size, count C.int64_t, deliveries *C.int64_t) (result C.int64_t) {
-	defer recoverPanic(&result)
-	if size != C.sizeof_eb_event_failure && size != C.sizeof_eb_event_consumer_record {
-		return report(&broker.ArgumentError{
-			Argument: "size",
-			Reason:   strconv.Itoa(int(size)) + " is not that of eb_event_failure or eb_event_consumer_record",
-		})
-	}
-	if err := broker.CheckCount("count", int(count), math.MaxInt32); err != nil {
-		return report(err)
-	}
-	for i := range count {
-		header := (*C.eb_event_consumer_record)(unsafe.Add(headers, i*size))
-		*(*C.int64_t)(unsafe.Add(unsafe.Pointer(deliveries), i*C.sizeof_int64_t)) = header.delivery
-	}
-	return C.EB_OK
 }
 
 //export shim_go_event_redeliver

@@ -28,7 +28,11 @@ func newRunWait(list *C.uint64_t, count C.int64_t, caller C.uint64_t, delivery C
 			return nil, status
 		}
 	}
-	run, err := service.NewRun(services, readCaller(C.shim_thread(), caller, delivery))
+	by, err := readCaller(C.shim_thread(), caller, delivery)
+	if err != nil {
+		return nil, report(err)
+	}
+	run, err := service.NewRun(services, by)
 	if err != nil {
 		return nil, report(err)
 	}

@@ -39,12 +39,8 @@ type serviceWait struct {
 func newServiceWait(
 	s *eventService, thread C.uint64_t, until, timeout C.int64_t, caller C.uint64_t, delivery C.int64_t,
 ) (*serviceWait, error) {
-	w := &serviceWait{
-		service: s,
-		until:   until,
-		caller:  readCaller(thread, caller, delivery),
-		done:    make(chan struct{}),
-	}
+	by, wrongCaller := readCaller(thread, caller, delivery)
+	w := &serviceWait{service: s, until: until, caller: by, done: make(chan struct{})}
 	if until == C.EB_EVENT_UNTIL_CLOSED {
 		w.closer = service.Thread(C.shim_thread())
 	}
@@ -52,18 +48,21 @@ func newServiceWait(
 		w.limit = time.Now().Add(duration(timeout))
 	}
 	return w, cmp.Or(broker.CheckRange("until", int(until), C.EB_EVENT_UNTIL_STOPPED, C.EB_EVENT_UNTIL_CLOSED),
-		checkLimit("timeout", timeout), s.CheckWait())
+		checkLimit("timeout", timeout), wrongCaller, s.CheckWait())
 }
 
-func readCaller(thread, handle C.uint64_t, delivery C.int64_t) service.Caller {
+func readCaller(thread, handle C.uint64_t, delivery C.int64_t) (service.Caller, error) {
 	caller := service.Caller{Thread: service.Thread(thread)}
+	if delivery < 0 {
+		return caller, &broker.ArgumentError{Argument: "caller_delivery", Reason: "is negative"}
+	}
 	if e := handles.get(uint64(handle)); e != nil { // nothing waits for the handlers of a closed service
 		if calling, ok := e.value.(*eventService); ok {
 			caller.Service = calling.Service
 			caller.Delivery = int64(delivery)
 		}
 	}
-	return caller
+	return caller, nil
 }
 
 // run waits. ctx ends when the wait is abandoned, and when the service's handle is closed, because its
@@ -207,7 +206,11 @@ func (w *serviceWait) store(owner *entry, out *C.uint64_t, wait func(context.Con
 //export shim_go_event_close_waiter
 func shim_go_event_close_waiter(handle, thread, caller C.uint64_t, delivery C.int64_t, out *C.uint64_t) C.int64_t {
 	return callEntry(handle, func(e *entry, b *event.Broker) (int64, error) {
-		closing := b.NewClosing(readCaller(thread, caller, delivery))
+		by, err := readCaller(thread, caller, delivery)
+		if err != nil {
+			return 0, err
+		}
+		closing := b.NewClosing(by)
 		if closing.IsEmpty() {
 			return 0, nil
 		}

@@ -18,14 +18,6 @@ func shim_go_event_inspect_frames(handle C.uint64_t, topic string, buf unsafe.Po
 	})
 }
 
-//export shim_go_event_inspect
-func shim_go_event_inspect(handle C.uint64_t, topic string, buf unsafe.Pointer, room C.int64_t) C.int64_t {
-	return call(handle, func(b *event.Broker) (int64, error) {
-		status, err := b.Inspect(topic)
-		return putBytes(buf, room, firstStatusFrame(status), err)
-	})
-}
-
 //export shim_go_event_pending_frames
 func shim_go_event_pending_frames(
 	handle C.uint64_t, topic, group string, maxRecords C.int64_t, buf unsafe.Pointer, room C.int64_t,
@@ -33,27 +25,6 @@ func shim_go_event_pending_frames(
 	return call(handle, func(b *event.Broker) (int64, error) {
 		records, err := b.Pending(topic, group, int(maxRecords))
 		return putBytes(buf, room, resultFrame(records), err)
-	})
-}
-
-//export shim_go_event_pending
-func shim_go_event_pending(
-	handle C.uint64_t, topic, group string, maxRecords C.int64_t, buf unsafe.Pointer, room C.int64_t,
-) C.int64_t {
-	return call(handle, func(b *event.Broker) (int64, error) {
-		records, err := b.Pending(topic, group, int(maxRecords))
-		if err != nil {
-			return 0, err
-		}
-		return putFrame(buf, room, records, C.sizeof_eb_event_pending_record,
-			func(header []byte, p *event.PendingRecord) {
-				putRecordHeader(header, &p.Record)
-				binary.LittleEndian.PutUint64(header[32:], uint64(milliseconds(p.Since)))
-				binary.LittleEndian.PutUint64(header[40:], uint64(milliseconds(p.RestsUntil)))
-				binary.LittleEndian.PutUint64(header[48:], uint64(len(p.Member)))
-			}, func(p *event.PendingRecord) [4]string {
-				return [4]string{p.Record.Payload, string(p.Record.Attributes), p.Member}
-			})
 	})
 }
 

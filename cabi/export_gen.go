@@ -12,6 +12,13 @@ import (
 	"github.com/eventbroker/eventbroker/broker/message"
 )
 
+//export shim_go_event_create
+func shim_go_event_create(handle C.uint64_t, topic string, partition_count C.int64_t) C.int64_t {
+	return call(handle, func(v *event.Broker) (int64, error) {
+		return boolResult(v.Create(topic, int(partition_count)))
+	})
+}
+
 //export shim_go_event_leave
 func shim_go_event_leave(handle C.uint64_t, topic string, group string, member string) C.int64_t {
 	return call(handle, func(v *event.Broker) (int64, error) {
@@ -37,13 +44,6 @@ func shim_go_event_ack(handle C.uint64_t, topic string, group string, member str
 func shim_go_event_retry(handle C.uint64_t, topic string, group string, member string, partition C.int64_t, offset C.int64_t) C.int64_t {
 	return call(handle, func(v *event.Broker) (int64, error) {
 		return boolResult(v.Retry(topic, group, member, int(partition), int64(offset)))
-	})
-}
-
-//export shim_go_event_create_group
-func shim_go_event_create_group(handle C.uint64_t, topic string, group string, order C.int64_t) C.int64_t {
-	return call(handle, func(v *event.Broker) (int64, error) {
-		return boolResult(v.CreateGroup(topic, group, readOrder(order)))
 	})
 }
 
@@ -227,13 +227,6 @@ func shim_go_event_history(handle C.uint64_t, topic string, buf unsafe.Pointer, 
 	return call(handle, func(v *event.Broker) (int64, error) {
 		result, err := v.History(topic)
 		return putBytes(buf, room, resultFrame(result), err)
-	})
-}
-
-//export shim_go_event_create_group_at
-func shim_go_event_create_group_at(handle C.uint64_t, topic string, group string, start_ms C.int64_t, order C.int64_t) C.int64_t {
-	return call(handle, func(v *event.Broker) (int64, error) {
-		return boolResult(v.CreateGroupAt(topic, group, event.Start(start_ms), readOrder(order)))
 	})
 }
 

@@ -8,36 +8,60 @@ import (
 	"log/slog"
 	"slices"
 	"strings"
-	"sync"
 	"unsafe"
 
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/notice"
 )
 
-// A broker in memory has no logger of its own. Its entries go to the queue of the process, or to standard error.
-func init() { slog.SetDefault((&connectionLog{isOpen: true}).logger()) }
+// The brokers, their files and their clusters write to Go's default logger.
+func init() { slog.SetDefault(slog.New(logHandler{})) }
 
-// putEntry gives an entry to the caller, or writes it to standard error if log is nil. The C function
-// has set log's level to EB_LOG_NONE.
+// A logLine is a log entry as C sees it.
+type logLine struct {
+	level C.int64_t // enum eb_log_level
+	text  string    // fits into an eb_log
+}
+
+func newLogLine(e *notice.Entry) logLine {
+	line := logLine{C.EB_LOG_WARNING, e.Message}
+	if len(e.Attributes) > 0 {
+		line.text = e.String()
+	}
+	line.text = shorten(line.text, C.EB_LOG_SIZE-1)
+	switch {
+	case e.OmitsStack:
+		line.level = C.EB_LOG_NO_STACK
+	case e.Level >= slog.LevelError:
+		line.level = C.EB_LOG_ERROR
+	case e.Level < slog.LevelWarn:
+		line.level = C.EB_LOG_INFO
+	}
+	return line
+}
+
+func (l logLine) copyTo(log *C.eb_log) {
+	log.level = l.level
+	log.len = C.int64_t(len(l.text))
+	copy(unsafe.Slice((*byte)(unsafe.Pointer(&log.text)), C.EB_LOG_SIZE), l.text+"\x00")
+}
+
+func (l logLine) print() { writeStandardError("eventbroker: " + l.text + "\n") }
+
+// putEntry gives an entry to the caller, or to the queue if log is nil. It does nothing if e is nil; the C function has
+// set log's level to EB_LOG_NONE.
 func putEntry(log *C.eb_log, e *notice.Entry) {
-	if e != nil {
-		putLine(log, e.Level, e.String())
+	if e != nil { // workers call this for each record, so it must be small enough to be inlined
+		putLine(log, e)
 	}
 }
 
-func putLine(log *C.eb_log, level slog.Level, text string) {
-	text = shorten(text, C.EB_LOG_SIZE-1)
-	if log == nil {
-		writeStandardError("eventbroker: " + text + "\n")
-		return
+func putLine(log *C.eb_log, e *notice.Entry) {
+	if line := newLogLine(e); log != nil {
+		line.copyTo(log)
+	} else {
+		processLog.add(line)
 	}
-	log.level = C.EB_LOG_WARNING
-	log.len = C.int64_t(len(text))
-	if level >= slog.LevelError {
-		log.level = C.EB_LOG_ERROR
-	}
-	copy(unsafe.Slice((*byte)(unsafe.Pointer(&log.text)), C.EB_LOG_SIZE), text+"\x00")
 }
 
 // shorten returns at most size bytes of the text, and ends it with dots if it was longer.
@@ -48,61 +72,19 @@ func shorten(text string, size int) string {
 	return strings.ToValidUTF8(text[:size-len("...")], "") + "..."
 }
 
-// A connectionLog gets the log entries of a file or a cluster. While the connection opens, it joins them, because an
-// eb_log holds only one line. Later entries go to the queue of the broker.
-type connectionLog struct {
-	mu     sync.Mutex // guards the other fields, because the goroutines of the connection log, too
-	lines  []string
-	level  slog.Level // the highest of the lines
-	isOpen bool
-	broker uint64 // its handle, or 0 if it has failed to open
-}
-
-func (l *connectionLog) logger() *slog.Logger { return slog.New(logHandler{to: l}) }
-
-func (l *connectionLog) add(line logLine) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if l.isOpen {
-		queueLine(l.broker, line)
-		return
-	}
-	l.lines = append(l.lines, line.text)
-	l.level = max(l.level, line.level)
-}
-
-// endOpening gives the joined entries to the caller, like putEntry.
-func (l *connectionLog) endOpening(broker uint64, log *C.eb_log) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if len(l.lines) > 0 {
-		putLine(log, l.level, strings.Join(l.lines, "; "))
-	}
-	l.lines = nil
-	l.isOpen = true
-	l.broker = broker
-}
-
-// A logHandler is the [slog.Handler] of a connectionLog.
-type logHandler struct {
-	to         *connectionLog
-	attributes []slog.Attr
-}
+// A logHandler adds the entries of Go's log to the queue.
+type logHandler struct{ attributes []slog.Attr }
 
 func (logHandler) Enabled(_ context.Context, level slog.Level) bool { return level >= slog.LevelWarn }
 
 func (h logHandler) Handle(_ context.Context, r slog.Record) error {
-	e := notice.Entry{Message: r.Message, Attributes: slices.AppendSeq(slices.Clone(h.attributes), r.Attrs)}
-	text := e.Message
-	if len(e.Attributes) > 0 {
-		text = e.String()
-	}
-	h.to.add(logLine{r.Level, text})
+	attributes := slices.AppendSeq(slices.Clone(h.attributes), r.Attrs)
+	putEntry(nil, &notice.Entry{Level: r.Level, Message: r.Message, Attributes: attributes})
 	return nil
 }
 
 func (h logHandler) WithAttrs(more []slog.Attr) slog.Handler {
-	return logHandler{h.to, slices.Concat(h.attributes, more)}
+	return logHandler{slices.Concat(h.attributes, more)}
 }
 
 func (h logHandler) WithGroup(string) slog.Handler { return h }
@@ -113,30 +95,34 @@ type reporter interface{ ReportUnhandled() notice.Unhandled }
 //export shim_go_report_unhandled
 func shim_go_report_unhandled(handle C.uint64_t, log *C.eb_log) (result C.int64_t) {
 	defer recoverPanic(&result)
-	entries := []*entry{handles.get(uint64(handle))}
-	if handle == 0 {
-		flushLogQueues()
-		entries = handles.all()
+	if handle != 0 {
+		putEntry(log, reportUnhandled(handles.get(uint64(handle))))
+		return refuseNoWait(handle)
 	}
-	putEntry(log, reportUnhandled(entries...))
-	return refuseNoWait(handle)
+	processLog.print()
+	if warning := reportUnhandled(handles.all()...); log != nil {
+		putEntry(log, warning)
+	} else if warning != nil {
+		newLogLine(warning).print() // the process may end before a thread takes it from the queue
+	}
+	return C.EB_OK
 }
 
 // closeAndWarn closes the value of an entry, and queues its warning about unhandled records. It returns the error of
 // an event broker's file.
 func closeAndWarn(e *entry, closeValue func()) error {
 	if _, ok := e.value.(reporter); ok {
-		// Only one thread gets the warning. The others wait, because they would end the queue too early.
+		// Only one thread gets the warning. The others wait, so that eb_write_log after any close finds it.
 		e.closing.Lock()
 		defer e.closing.Unlock()
 	}
-	if b, ok := e.value.(*event.Broker); ok { // its Close would write the warning to Go's log
+	if b, ok := e.value.(*event.Broker); ok { // its Close would wait for the handlers
 		warning, err := b.CloseWithWarning()
-		queueEntry(e.handle, warning)
+		putEntry(nil, warning)
 		return err
 	}
 	closeValue()
-	queueEntry(e.handle, reportUnhandled(e))
+	putEntry(nil, reportUnhandled(e))
 	return nil
 }
 

@@ -5,214 +5,188 @@ import "C"
 
 import (
 	"cmp"
-	"log/slog"
-	"maps"
-	"slices"
+	"context"
 	"sync"
-	"time"
+	"unsafe"
 
-	"github.com/eventbroker/eventbroker/broker/event"
-	"github.com/eventbroker/eventbroker/broker/notice"
+	"github.com/eventbroker/eventbroker/broker"
 )
-
-// A logLine is a log entry that waits for eb_next_log.
-type logLine struct {
-	level slog.Level
-	text  string
-}
-
-// A logQueue holds the entries of one broker that no call has an eb_log for. It outlives the handle of the broker,
-// because closing logs, too. logQueues.mu guards its fields.
-type logQueue struct {
-	lines    []logLine
-	hasEnded bool          // it takes no more lines
-	changed  chan struct{} // closed to wake the readers; may be nil
-}
 
 // logQueueSize is the number of entries that can wait. It exceeds what a loop may log at once (SV-32).
 // eventbroker.h has that number, too.
 const logQueueSize = 4096
 
-// processLog stands in logQueues for all brokers that have no queue of their own.
-const processLog = uint64(C.EB_PROCESS_LOG)
+// A logQueue holds the entries that no call has an eb_log for, until a thread of the program takes them.
+type logQueue struct {
+	mu      sync.Mutex // guards all fields
+	isOpen  bool       // it has begun, and has not ended
+	lines   []logLine
+	first   int64               // the number of lines[0]; lines are counted from 0
+	logging map[C.int64_t]int64 // thread => the number of the line that it has taken and is logging
+	changed chan struct{}       // closed to wake the threads in await; nil if none wait
+}
 
-// logQueues has a queue for each broker from its first eb_next_log, until the broker is closed and the queue is empty.
-var logQueues = struct {
-	mu sync.Mutex
-	of map[uint64]*logQueue // by the handle of the broker
-}{of: map[uint64]*logQueue{}}
+var processLog = logQueue{logging: map[C.int64_t]int64{}}
 
 //export shim_go_next_log
-func shim_go_next_log(handle C.uint64_t, timeout C.int64_t, log *C.eb_log) (result C.int64_t) {
+func shim_go_next_log(timeout C.int64_t, log *C.eb_log) (result C.int64_t) {
 	defer recoverPanic(&result)
-	if err := checkLimit("timeout", timeout); err != nil {
+	n, err := within(context.Background(), "timeout", timeout, func(ctx context.Context) (int64, error) {
+		thread := C.shim_pubsub_thread()
+		processLog.finishLine(thread)
+		switch {
+		case log == nil:
+			processLog.end()
+			return -1, nil
+		// A call that waits never begins the queue, because its thread must notice that another thread has ended it.
+		case timeout == 0 && processLog.begin():
+			return 0, nil
+		}
+		return processLog.take(ctx, thread, log), nil
+	})
+	if err != nil {
 		return report(err)
 	}
-	if hasNoWait(handle) {
-		return report(errNoWait)
-	}
-	q := openLogQueue(uint64(handle), timeout)
-	if q == nil {
-		return -1
-	}
-	if log == nil {
-		q.end()
-		q.flush()
-		return -1
-	}
-	return q.take(timeout, log)
+	return C.int64_t(n)
 }
 
-// openLogQueue returns the queue of a broker, and creates it if the broker is open. It returns nil if the broker is
-// closed and no entry is left.
-func openLogQueue(handle uint64, timeout C.int64_t) *logQueue {
-	logQueues.mu.Lock()
-	defer logQueues.mu.Unlock()
-	if handle == processLog {
-		// A call that waits never begins the queue, because its thread must notice that another thread has ended it.
-		if q := logQueues.of[handle]; timeout == 0 && (q == nil || q.hasEnded) {
-			logQueues.of[handle] = &logQueue{}
+//export shim_go_write_log
+func shim_go_write_log(entry *C.eb_log, timeout C.int64_t) (result C.int64_t) {
+	defer recoverPanic(&result)
+	n, err := within(context.Background(), "timeout", timeout, func(ctx context.Context) (int64, error) {
+		if entry != nil && entry.level != C.EB_LOG_NONE {
+			line, err := readLogLine(entry)
+			if err != nil {
+				return 0, err
+			}
+			processLog.add(line)
 		}
-		return logQueues.of[handle]
+		return boolResult(processLog.awaitLogged(ctx, C.shim_pubsub_thread()), nil)
+	})
+	if err != nil {
+		return report(err)
 	}
-	isOpen := isOpenBroker(handle) // false before endLogQueue takes the lock, so every queue is ended
-	q := logQueues.of[handle]
-	switch {
-	case q == nil && isOpen:
-		q = &logQueue{}
-		logQueues.of[handle] = q
-	case q != nil && !isOpen && q.hasEnded && len(q.lines) == 0:
-		delete(logQueues.of, handle)
-		return nil
-	}
-	return q
+	return C.int64_t(n)
 }
 
-// isOpenBroker reports whether the handle belongs to an open broker that logs. It takes no lock of the broker, because
-// a panic may have left it locked.
-func isOpenBroker(handle uint64) bool {
-	e := handles.get(handle)
-	if e == nil {
-		return false
+func readLogLine(entry *C.eb_log) (logLine, error) {
+	level, length := entry.level, int(entry.len)
+	err := cmp.Or(broker.CheckRange("level", int(level), C.EB_LOG_NONE, C.EB_LOG_NO_STACK),
+		broker.CheckRange("len", length, 0, C.EB_LOG_SIZE-1))
+	if err != nil {
+		return logLine{}, err
 	}
-	switch b := e.value.(type) {
-	case *event.Broker:
-		return true
-	case *pubsub: // its handle remains until the last delivery
-		return !b.isClosed.Load()
-	}
-	return false
+	return logLine{level, string(unsafe.Slice((*byte)(unsafe.Pointer(&entry.text)), length))}, nil
 }
 
-// endLogQueue ends the waits for the entries of a broker that is no longer open.
-func endLogQueue(handle uint64) {
-	logQueues.mu.Lock()
-	defer logQueues.mu.Unlock()
-	if q := logQueues.of[handle]; q != nil {
-		q.endLocked()
-		if len(q.lines) == 0 {
-			delete(logQueues.of, handle)
-		}
+// begin reports whether it has opened the queue.
+func (q *logQueue) begin() bool {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	wasOpen := q.isOpen
+	q.isOpen = true
+	return !wasOpen
+}
+
+// end makes the waiting lines and all later ones go to standard error.
+func (q *logQueue) end() {
+	q.mu.Lock()
+	q.isOpen = false
+	q.mu.Unlock()
+	q.print()
+}
+
+// print writes the waiting lines to standard error.
+func (q *logQueue) print() {
+	q.mu.Lock()
+	lines := q.lines
+	q.lines = nil
+	q.first += int64(len(lines))
+	q.wake()
+	q.mu.Unlock()
+	for _, line := range lines {
+		line.print()
 	}
 }
 
-// queueEntry is [queueLine] for an entry. It does nothing if e is nil.
-func queueEntry(broker uint64, e *notice.Entry) {
-	if e != nil {
-		queueLine(broker, logLine{e.Level, e.String()})
-	}
-}
-
-// queueLine adds a line to the queue of a broker. It writes the line to standard error if there is no queue or no room.
-// It never waits for the program, because the caller may hold the lock of a file.
-func queueLine(broker uint64, line logLine) {
-	logQueues.mu.Lock()
-	q := cmp.Or(logQueues.of[broker], logQueues.of[processLog])
-	fits := q != nil && !q.hasEnded && len(q.lines) < logQueueSize
+// add writes the line to standard error if the queue is not open or has no room. It never waits for the program,
+// because the caller may hold the lock of a file.
+func (q *logQueue) add(line logLine) {
+	q.mu.Lock()
+	fits := q.isOpen && len(q.lines) < logQueueSize
 	if fits {
 		q.lines = append(q.lines, line)
 		q.wake()
 	}
-	logQueues.mu.Unlock()
+	q.mu.Unlock()
 	if !fits {
-		putLine(nil, line.level, line.text)
+		line.print()
 	}
 }
 
-// flushLogQueues writes the entries that wait in all queues to standard error.
-func flushLogQueues() {
-	logQueues.mu.Lock()
-	all := slices.Collect(maps.Values(logQueues.of))
-	logQueues.mu.Unlock()
-	for _, q := range all {
-		q.flush()
+// take gives the next line to the thread, and returns the result of eb_next_log.
+func (q *logQueue) take(ctx context.Context, thread C.int64_t, log *C.eb_log) int64 {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	if !q.await(ctx, func() bool { return !q.isOpen || len(q.lines) > 0 }) {
+		return 0
 	}
+	if !q.isOpen {
+		return -1
+	}
+	q.lines[0].copyTo(log)
+	q.logging[thread] = q.first
+	q.lines = q.lines[1:]
+	q.first++
+	return 1
 }
 
-// take gives the next line to the caller, like [putLine], and returns the result of eb_next_log.
-func (q *logQueue) take(timeout C.int64_t, log *C.eb_log) C.int64_t {
-	result, changed := q.tryTake(log)
-	if result != 0 || timeout == 0 {
-		return result
-	}
-	var timedOut <-chan time.Time
-	if timeout != -1 {
-		timedOut = time.After(duration(timeout))
-	}
-	for result == 0 {
-		select {
-		case <-changed:
-			result, changed = q.tryTake(log)
-		case <-timedOut:
-			return 0
-		}
-	}
-	return result
-}
-
-// tryTake is take without a wait. If the result is 0, the channel is closed when another try is worth it.
-func (q *logQueue) tryTake(log *C.eb_log) (result C.int64_t, changed <-chan struct{}) {
-	logQueues.mu.Lock()
-	defer logQueues.mu.Unlock()
-	if len(q.lines) > 0 {
-		// Under the lock, so that a line is always in the queue or in its reader's eb_log. Python and Java check both
-		// to see that their thread has logged everything.
-		putLine(log, q.lines[0].level, q.lines[0].text)
-		q.lines = q.lines[1:]
-		return 1, nil
-	}
-	if q.hasEnded {
-		return -1, nil
-	}
-	if q.changed == nil {
-		q.changed = make(chan struct{})
-	}
-	return 0, q.changed
-}
-
-// flush writes the lines that wait to standard error.
-func (q *logQueue) flush() {
-	logQueues.mu.Lock()
-	lines := q.lines
-	q.lines = nil
-	logQueues.mu.Unlock()
-	for _, line := range lines {
-		putLine(nil, line.level, line.text)
-	}
-}
-
-func (q *logQueue) end() {
-	logQueues.mu.Lock()
-	defer logQueues.mu.Unlock()
-	q.endLocked()
-}
-
-func (q *logQueue) endLocked() {
-	q.hasEnded = true
+// finishLine records that the thread has logged the line that it took last.
+func (q *logQueue) finishLine(thread C.int64_t) {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	delete(q.logging, thread)
 	q.wake()
 }
 
-// wake lets the readers that wait try again. The caller holds the lock.
+// awaitLogged reports whether the lines that the queue has got so far are logged before ctx ends.
+func (q *logQueue) awaitLogged(ctx context.Context, thread C.int64_t) bool {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	if _, isLogging := q.logging[thread]; isLogging { // the program's logger has called, and would wait for itself
+		return true
+	}
+	end := q.first + int64(len(q.lines))
+	return q.await(ctx, func() bool {
+		oldest := q.first
+		for _, number := range q.logging {
+			oldest = min(oldest, number)
+		}
+		return oldest >= end
+	})
+}
+
+// await reports whether the condition holds before ctx ends. The caller holds the lock.
+func (q *logQueue) await(ctx context.Context, holds func() bool) bool {
+	for !holds() {
+		if ctx.Err() != nil {
+			return false
+		}
+		if q.changed == nil {
+			q.changed = make(chan struct{})
+		}
+		changed := q.changed
+		q.mu.Unlock()
+		select {
+		case <-changed:
+		case <-ctx.Done():
+		}
+		q.mu.Lock()
+	}
+	return true
+}
+
+// wake wakes the threads in await. The caller holds the lock.
 func (q *logQueue) wake() {
 	if q.changed != nil {
 		close(q.changed)

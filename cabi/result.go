@@ -33,24 +33,11 @@ func resultFrame(result any) []byte {
 	return w.bytes
 }
 
-// firstStatusFrame is resultFrame without the fields that have a level. Programs that call eb_event_inspect may have a
-// buffer of a fixed size, or check that they have read every byte.
-func firstStatusFrame(status event.TopicStatus) []byte {
-	w := resultWriter{omitsLaterFields: true}
-	w.addFields(reflect.ValueOf(status))
-	return w.bytes
-}
-
-type resultWriter struct {
-	wordWriter
-	omitsLaterFields bool
-}
+type resultWriter struct{ wordWriter }
 
 func (w *resultWriter) addFields(v reflect.Value) {
 	for i := range v.NumField() {
-		if !w.omitsLaterFields || v.Type().Field(i).Tag.Get("level") == "" {
-			w.addValue(v.Field(i))
-		}
+		w.addValue(v.Field(i))
 	}
 }
 

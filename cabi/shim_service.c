@@ -5,16 +5,15 @@
 
 #define CHECK(argument, problem) SHIM_CHECK_ON(shim_go_event_broker_check, broker, argument, problem)
 #define CHECK_STRING(s) CHECK(#s, shim_check_string(s, s##_len))
-#define CHECK_OPTIONS(options) CHECK(#options, options == NULL ? NULL : shim_check_options(options, sizeof *options))
+#define CHECK_OPTIONS(options) CHECK(#options, shim_check_options(options, sizeof *options))
 
 int64_t eb_event_create_with(uint64_t broker, const char *topic, int64_t topic_len, int64_t partition_count,
-                             const void *groups, int64_t groups_len, eb_log *log) {
-    SHIM_CLEAR_LOG(log);
+                             const eb_string *groups, int64_t count) {
     SHIM_ENTER();
     CHECK_STRING(topic);
-    CHECK("groups", groups == NULL && groups_len == 0 ? NULL : shim_check_string(groups, groups_len));
-    CHECK("log", log == NULL ? NULL : shim_check_pointer(log, 8));
-    return shim_go_event_create_with(broker, SHIM_STRING(topic), partition_count, SHIM_STRING(groups), log);
+    CHECK("groups", shim_check_array(groups, count));
+    CHECK("count", shim_check_size(count));
+    return shim_go_event_create_with(broker, SHIM_STRING(topic), partition_count, (void *)groups, count);
 }
 
 int64_t eb_event_join_with(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len,
@@ -25,15 +24,8 @@ int64_t eb_event_join_with(uint64_t broker, const char *topic, int64_t topic_len
     CHECK_STRING(member);
     CHECK_OPTIONS(rules);
     CHECK("partitions", shim_check_pointer(partitions, 8));
-    const eb_event_rules all = {sizeof all,
-                                SHIM_OPTION(rules, max_attempts),
-                                SHIM_OPTION(rules, backoff_ms),
-                                SHIM_OPTION(rules, max_backoff_ms),
-                                SHIM_OPTION(rules, jitter),
-                                SHIM_OPTION(rules, hand_over_ms),
-                                SHIM_OPTION(rules, order)};
-    return shim_go_event_join_with(broker, SHIM_STRING(topic), SHIM_STRING(group), SHIM_STRING(member), all,
-                                   partitions);
+    return shim_go_event_join_with(broker, SHIM_STRING(topic), SHIM_STRING(group), SHIM_STRING(member),
+                                   SHIM_OPTIONS(rules), partitions);
 }
 
 int64_t eb_event_service(uint64_t broker, const char *topic, int64_t topic_len, const char *group, int64_t group_len,
@@ -43,19 +35,7 @@ int64_t eb_event_service(uint64_t broker, const char *topic, int64_t topic_len, 
     CHECK_STRING(group);
     CHECK_OPTIONS(options);
     CHECK("service", shim_check_pointer(service, 8));
-    const eb_event_service_options all = {sizeof all,
-                                          SHIM_OPTION(options, workers),
-                                          SHIM_OPTION(options, max_attempts),
-                                          SHIM_OPTION(options, backoff_ms),
-                                          SHIM_OPTION(options, flags),
-                                          SHIM_OPTION(options, member),
-                                          SHIM_OPTION(options, member_len),
-                                          SHIM_OPTION(options, max_backoff_ms),
-                                          SHIM_OPTION(options, jitter),
-                                          SHIM_OPTION(options, handler_timeout_ms),
-                                          SHIM_OPTION(options, order),
-                                          SHIM_OPTION(options, prefetch),
-                                          SHIM_OPTION(options, retry_for_ms)};
+    const eb_event_service_options all = SHIM_OPTIONS(options);
     CHECK("member", all.member == NULL ? NULL : shim_check_string(all.member, all.member_len));
     return shim_go_event_service(broker, SHIM_STRING(topic), SHIM_STRING(group), all, service);
 }
@@ -78,13 +58,12 @@ int64_t eb_event_run(const uint64_t *services, int64_t count, uint64_t caller, i
 int64_t eb_report_unhandled(uint64_t broker, eb_log *log) {
     SHIM_CLEAR_LOG(log);
     SHIM_ENTER();
-    SHIM_CHECK_ARGUMENT("log", log == NULL ? NULL : shim_check_pointer(log, 8));
+    SHIM_CHECK_ARGUMENT("log", shim_check_optional(log));
     return shim_go_report_unhandled(broker, log);
 }
 
-int64_t eb_next_log(uint64_t broker, int64_t timeout_ms, eb_log *log) {
-    SHIM_CLEAR_LOG(log);
+int64_t eb_write_log(const eb_log *entry, int64_t timeout_ms) {
     SHIM_ENTER();
-    SHIM_CHECK_ARGUMENT("log", log == NULL ? NULL : shim_check_pointer(log, 8));
-    return shim_go_next_log(broker, timeout_ms, log);
+    SHIM_CHECK_ARGUMENT("entry", shim_check_optional(entry));
+    return shim_go_write_log((void *)entry, timeout_ms);
 }

@@ -1,10 +1,8 @@
 package main
 
 import (
-	"cmp"
 	"encoding/binary"
 	"fmt"
-	"strings"
 	"unsafe"
 
 	"github.com/eventbroker/eventbroker/broker"
@@ -62,7 +60,6 @@ func (w *wordWriter) pad() { w.bytes = append(w.bytes, make([]byte, padding(len(
 // values, so that the caller checks for an error only once, with end. It
 // compares each count with the bytes that are left before it allocates memory.
 type wordReader struct {
-	name string // of the frame in errors; "" means "frame"
 	left []byte // not read yet
 	read int    // bytes read so far
 	err  error
@@ -76,7 +73,7 @@ func (r *wordReader) fail(argument, format string, values ...any) {
 }
 
 func (r *wordReader) failFrame(format string, values ...any) {
-	r.fail(cmp.Or(r.name, "frame"), format, values...)
+	r.fail("frame", format, values...)
 }
 
 func (r *wordReader) failAtEnd() { r.failFrame("ends at byte %d inside a value", r.read+len(r.left)) }
@@ -92,16 +89,11 @@ func (r *wordReader) take(n int) []byte {
 	return taken
 }
 
-// readNumber does not call take, because a send reads many numbers and the compiler does not inline that call.
 func (r *wordReader) readNumber() int64 {
-	if len(r.left) < wordSize {
-		r.failAtEnd()
-		return 0
+	if word := r.take(wordSize); word != nil {
+		return int64(binary.LittleEndian.Uint64(word))
 	}
-	n := binary.LittleEndian.Uint64(r.left)
-	r.left = r.left[wordSize:]
-	r.read += wordSize
-	return int64(n)
+	return 0
 }
 
 // readNarrow reads a number that must fit in the type T.
@@ -151,16 +143,11 @@ func (r *wordReader) readNullable() *string {
 }
 
 func (r *wordReader) readText(argument, field string) string {
-	return strings.Clone(r.readView(argument, field))
-}
-
-// readView is readText without a copy: the string shares the memory of the frame.
-func (r *wordReader) readView(argument, field string) string {
 	bytes, ok := r.readBytes()
 	if !ok {
 		r.fail(argument, "%s is null", field)
 	}
-	return unsafe.String(unsafe.SliceData(bytes), len(bytes))
+	return string(bytes)
 }
 
 func (r *wordReader) readInt32s() []int32 {

@@ -2,7 +2,6 @@ package main
 
 import (
 	"fmt"
-	"math"
 	"regexp"
 	"strconv"
 	"strings"
@@ -59,9 +58,6 @@ func parseEnums(code string) ([]enum, error) {
 
 func parseNumber(name, text string) (namedNumber, error) {
 	text = strings.TrimSpace(text)
-	if text == "INT64_MIN" {
-		return namedNumber{name, math.MinInt64}, nil
-	}
 	if match := singleBit.FindStringSubmatch(text); match != nil {
 		bit, err := strconv.Atoi(match[1])
 		return namedNumber{name, 1 << bit}, err

@@ -156,6 +156,7 @@ func (p param) convert(to reflect.Type) (declaration, arg string, err error) {
 	conversion := map[reflect.Type]string{
 		reflect.TypeFor[time.Duration](): "duration",
 		reflect.TypeFor[event.Order]():   "readOrder",
+		reflect.TypeFor[event.Start]():   "event.Start", // an alias of an internal type
 	}[to]
 	if p.ctype != "int64_t" || (conversion == "" && !isInteger(to)) {
 		return "", "", fmt.Errorf("%s has the type %s in C, but %s in Go", p.name, p.ctype, to)

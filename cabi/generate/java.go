@@ -43,7 +43,7 @@ var (
 	withoutStatus = []string{"eb_abi_version", "eb_last_cause", "eb_last_error", "eb_needed", "eb_strerror"}
 
 	// rawBytes are the parameters with a length that are not text.
-	rawBytes = []string{"attributes", "bytes", "frame", "groups", "messages", "record", "records"}
+	rawBytes = []string{"bytes", "frame", "messages"}
 
 	constant   = regexp.MustCompile(`\bEB_(\w+) (?:= )?(-?\d+)\b`)
 	underscore = regexp.MustCompile(`_.`)

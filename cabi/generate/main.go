@@ -14,11 +14,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"strings"
 )
-
-// deprecatedSection begins the last section of the header.
-const deprecatedSection = "/* Deprecated:"
 
 // The folders of the bindings' generated files, relative to cabi.
 const (
@@ -47,21 +43,16 @@ func generate(dir string) (map[string]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	functions, err := parseFunctions(comment.ReplaceAllString(string(header), ""))
+	code := comment.ReplaceAllString(string(header), "")
+	functions, err := parseFunctions(code)
 	if err != nil {
 		return nil, fmt.Errorf("eventbroker.h: %w", err)
 	}
-	current, _, _ := strings.Cut(string(header), deprecatedSection) // Python and Java call nothing in that section
-	current = comment.ReplaceAllString(current, "")
-	currentFunctions, err := parseFunctions(current)
+	constants, err := pythonConstants(code)
 	if err != nil {
 		return nil, fmt.Errorf("eventbroker.h: %w", err)
 	}
-	constants, err := pythonConstants(current)
-	if err != nil {
-		return nil, fmt.Errorf("eventbroker.h: %w", err)
-	}
-	structs, err := pythonStructs(current)
+	structs, err := pythonStructs(code)
 	if err != nil {
 		return nil, fmt.Errorf("eventbroker.h: %w", err)
 	}
@@ -93,8 +84,8 @@ func generate(dir string) (map[string]string, error) {
 		"symbols.txt":                 symbols(functions),
 		pythonFolder + "constants.py": constants,
 		pythonFolder + "structs.py":   structs,
-		pythonFolder + "abi.py":       pythonSignatures(currentFunctions),
-		javaFolder + "Abi.java":       javaClass(current, currentFunctions),
+		pythonFolder + "abi.py":       pythonSignatures(functions),
+		javaFolder + "Abi.java":       javaClass(code, functions),
 	}
 	return files, addResultFiles(files, results)
 }

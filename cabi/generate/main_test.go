@@ -50,7 +50,7 @@ func TestOperationsThatAreNotPlainAreRefused(t *testing.T) {
 	for declaration, problem := range map[string]string{
 		"eb_event_unheard_of" + topic:                           "handwritten shim_go_event_unheard_of: no Go method",
 		"eb_event_pause" + topic:                                "Pause takes 2 arguments, not 1",
-		"eb_event_inspect" + topic:                              "there is no buffer",
+		"eb_event_history" + topic:                              "there is no buffer",
 		"eb_event_backup" + topic:                               "does not return a result and an error",
 		"eb_event_delete_topic(uint64_t broker, int64_t topic)": "topic has the type int64_t in C, but string in Go",
 	} {
@@ -74,11 +74,9 @@ func TestPythonConstants(t *testing.T) {
 	module, err := pythonConstants(`
 #define EB_VERSION "1.0"
 #define EB_FILE (UINT64_C(1) << 3)
-#define EB_NOW INT64_MIN
 enum eb_event_order { EB_EVENT_BY_PARTITION = 1, EB_EVENT_BY_KEY = 2 };`)
 	require.NoError(t, err)
 	assert.Equal(t, pythonConstantsHead+`FILE = 8
-NOW = -9223372036854775808
 
 # enum eb_event_order
 EVENT_BY_PARTITION = 1

@@ -50,7 +50,7 @@ func (f function) shim() string {
 			continue // is part of the string before it
 		case p.name == "log":
 			body = slices.Insert(body, 0, "SHIM_CLEAR_LOG(log);")
-			problem = "log == NULL ? NULL : shim_check_pointer(log, 8)"
+			problem = "shim_check_optional(log)"
 		case p.isPointer():
 			arg = fmt.Sprintf("(%s)%s", strings.TrimPrefix(p.ctype, "const "), p.name)
 			problem = fmt.Sprintf("shim_check_pointer(%s, %d)", p.name, p.alignment())

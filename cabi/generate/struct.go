@@ -18,6 +18,8 @@ type member struct {
 	length string // the macro with the length of an array, or ""
 }
 
+func (m member) isPointer() bool { return strings.HasSuffix(m.ctype, "*") }
+
 var (
 	structDefinition = regexp.MustCompile(`struct (eb_\w+) \{([^}]*)\}`)
 	memberDefinition = regexp.MustCompile(`^([\w ]+[ *])(\w+)(?:\[(EB_\w+)\])?$`)

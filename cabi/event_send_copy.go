@@ -1,0 +1,294 @@
+package main
+
+// #include "shim.h"
+import "C"
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"sync"
+	"unsafe"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
+)
+
+// A sendCopy holds the records of a send. They are copied before the broker validates them, because the caller's
+// memory may change meanwhile. Copies are used again, so that the stored record is the only allocation.
+//
+// First, read checks the caller's structs and borrows their strings. Then ownTexts copies all strings into one buffer.
+type sendCopy struct {
+	records    []event.ProducerRecord // they point into the three slices below
+	headers    []event.Header
+	partitions []int // one for each record
+	bytes      []byte
+	size       int  // bytes of all strings of the records
+	isTooLong  bool // a record exceeds every max_payload, so the broker refuses the send, and no string is copied
+}
+
+var sendCopies = sync.Pool{New: func() any { return new(sendCopy) }}
+
+const (
+	// maxHeaders is the most headers that fit into a record, because each counts at least two words.
+	maxHeaders = broker.MaxMaxPayload / (2 * wordSize)
+	// maxPooledBytes keeps a rare large batch from occupying memory as long as small batches follow.
+	maxPooledBytes = 4 << 20
+	tooLong        = "is longer than the option max_payload allows"
+)
+
+// A wrongField says what is wrong with a record.
+type wrongField struct {
+	argument string // "key"
+	part     string // of a header: "name" or "value"; otherwise empty
+	reason   string // "is null"
+}
+
+// ofSend returns the error for a single record, whose fields count as arguments.
+func (w *wrongField) ofSend() error {
+	if w.part != "" {
+		return &broker.ArgumentError{Argument: w.argument, Reason: "a " + w.part + " " + w.reason}
+	}
+	return &broker.ArgumentError{Argument: w.argument, Reason: w.reason}
+}
+
+// ofBatch returns the error for the record with this index.
+func (w *wrongField) ofBatch(index int) error {
+	field := w.argument
+	if w.part != "" {
+		field = "a header's " + w.part
+	}
+	reason := fmt.Sprintf("%s of record %d: %s", field, index, w.reason)
+	return &broker.ArgumentError{Argument: "records", Reason: reason}
+}
+
+// copyRecord returns a copy with one record. options may be nil.
+func copyRecord(e *entry, payload string, options *C.eb_event_send_options) (*sendCopy, error) {
+	if err := e.checkOpen(); err != nil {
+		return nil, err
+	}
+	c := newSendCopy(1)
+	if wrong := c.read(0, payload, options); wrong != nil {
+		return nil, wrong.ofSend()
+	}
+	c.ownTexts()
+	return c, nil
+}
+
+// copyBatch returns a copy of the caller's array.
+func copyBatch(e *entry, records *C.eb_event_producer_record, count C.int64_t) (*sendCopy, error) {
+	if err := cmp.Or(e.checkOpen(), broker.CheckCount("records", int(count), event.MaxBatch)); err != nil {
+		return nil, err
+	}
+	c := newSendCopy(int(count))
+	for i, r := range unsafe.Slice(records, count) {
+		payload, problem := borrow(r.payload, r.payload_len)
+		if problem != "" {
+			return nil, (&wrongField{argument: "payload", reason: problem}).ofBatch(i)
+		}
+		if wrong := c.read(i, payload, r.options); wrong != nil {
+			return nil, wrong.ofBatch(i)
+		}
+	}
+	c.ownTexts()
+	return c, nil
+}
+
+func newSendCopy(count int) *sendCopy {
+	c := sendCopies.Get().(*sendCopy)
+	if cap(c.records) < count {
+		c.records = make([]event.ProducerRecord, count)
+		c.partitions = make([]int, count)
+	}
+	c.records = c.records[:count]
+	c.headers = c.headers[:0]
+	c.size = 0
+	return c
+}
+
+// read sets the record with this index. Its strings are still the caller's.
+func (c *sendCopy) read(index int, payload string, options *C.eb_event_send_options) *wrongField {
+	r := &c.records[index]
+	*r = event.ProducerRecord{}
+	r.Payload = payload
+	if options != nil {
+		if wrong := c.readOptions(r, &c.partitions[index], options); wrong != nil {
+			return wrong
+		}
+	}
+	// The broker refuses a long payload or id unread. As unsigned numbers, their lengths cannot overflow.
+	size := min(uint(len(payload))+uint(len(r.ID)), broker.MaxMaxPayload+1) + uint(len(r.Key))
+	for _, h := range r.Headers {
+		size += uint(len(h.Name) + len(h.Value))
+	}
+	if size > broker.MaxMaxPayload {
+		c.isTooLong = true
+	}
+	c.size += int(size)
+	return nil
+}
+
+// readOptions adds the options to the record. partition is the memory for its partition.
+func (c *sendCopy) readOptions(r *event.ProducerRecord, partition *int, o *C.eb_event_send_options) *wrongField {
+	const size = C.sizeof_eb_event_send_options
+	if !isAligned(unsafe.Pointer(o)) || o.size != size { // only then, because a call of C is slow
+		if problem := C.shim_check_options(unsafe.Pointer(o), size); problem != nil {
+			return &wrongField{argument: "options", reason: C.GoString(problem)}
+		}
+	}
+	var problem string
+	if r.Key, problem = borrowOptional(o.key, o.key_len); problem != "" {
+		return &wrongField{argument: "key", reason: problem}
+	}
+	if len(r.Key) > broker.MaxMaxPayload { // the broker would read it first
+		return &wrongField{argument: "key", reason: tooLong}
+	}
+	if r.ID, problem = borrowOptional(o.id, o.id_len); problem != "" {
+		return &wrongField{argument: "id", reason: problem}
+	}
+	if o.has_partition|o.partition|o.has_time|o.time_ms|o.delay_ms|o.not_before_ms|o.latest != 0 {
+		if wrong := readSendNumbers(r, partition, o); wrong != nil {
+			return wrong
+		}
+	}
+	if count := o.header_count; count != 0 {
+		return c.readHeaders(r, o.headers, count)
+	}
+	return nil
+}
+
+// readSendNumbers adds the options that are numbers to the record.
+func readSendNumbers(r *event.ProducerRecord, partition *int, o *C.eb_event_send_options) *wrongField {
+	const notTruth = "is neither 0 nor 1"
+	switch {
+	case o.has_partition&^1 != 0:
+		return &wrongField{argument: "has_partition", reason: notTruth}
+	case o.has_time&^1 != 0:
+		return &wrongField{argument: "has_time", reason: notTruth}
+	case o.latest&^1 != 0:
+		return &wrongField{argument: "latest", reason: notTruth}
+	case o.partition != 0 && o.has_partition == 0:
+		return &wrongField{argument: "partition", reason: "is set, but has_partition is 0"}
+	case o.time_ms != 0 && o.has_time == 0:
+		return &wrongField{argument: "time", reason: "is set, but has_time is 0"}
+	}
+	if o.has_partition == 1 {
+		*partition = int(o.partition)
+		r.Partition = partition
+	}
+	if o.has_time == 1 {
+		r.Time = timeOf(int64(o.time_ms))
+	}
+	r.Delay = duration(o.delay_ms)
+	r.NotBefore = optionalTime(int64(o.not_before_ms))
+	r.Latest = o.latest == 1
+	return nil
+}
+
+func (c *sendCopy) readHeaders(r *event.ProducerRecord, headers *C.eb_event_header, count C.int64_t) *wrongField {
+	switch {
+	case count < 0:
+		return &wrongField{argument: "header_count", reason: "is negative"}
+	case headers == nil:
+		return &wrongField{argument: "headers", reason: "is null"}
+	case !isAligned(unsafe.Pointer(headers)):
+		return &wrongField{argument: "headers", reason: "is not aligned to 8"}
+	case count > maxHeaders:
+		return &wrongField{argument: "headers", reason: tooLong}
+	}
+	first := len(c.headers)
+	for _, h := range unsafe.Slice(headers, count) {
+		name, wrong := borrowOfHeader("name", h.name, h.name_len)
+		if wrong != nil {
+			return wrong
+		}
+		value, wrong := borrowOfHeader("value", h.value, h.value_len)
+		if wrong != nil {
+			return wrong
+		}
+		c.headers = append(c.headers, event.Header{Name: name, Value: value})
+	}
+	r.Headers = c.headers[first:]
+	return nil
+}
+
+func borrowOfHeader(part string, text *C.char, length C.int64_t) (string, *wrongField) {
+	s, problem := borrow(text, length)
+	if len(s) > broker.MaxMaxPayload { // the broker would read it first
+		problem = tooLong
+	}
+	if problem != "" {
+		return "", &wrongField{argument: "headers", part: part, reason: problem}
+	}
+	return s, nil
+}
+
+// ownTexts replaces the caller's strings by copies.
+func (c *sendCopy) ownTexts() {
+	if c.isTooLong {
+		return
+	}
+	c.bytes = slices.Grow(c.bytes[:0], c.size)
+	for i := range c.records {
+		r := &c.records[i]
+		c.own(&r.Payload)
+		c.own(&r.Key)
+		c.own(&r.ID)
+		for j := range r.Headers {
+			c.own(&r.Headers[j].Name)
+			c.own(&r.Headers[j].Value)
+		}
+	}
+}
+
+func (c *sendCopy) own(text *string) {
+	if start := len(c.bytes); *text != "" {
+		c.bytes = append(c.bytes, *text...)
+		*text = unsafe.String(&c.bytes[start], len(*text))
+	}
+}
+
+// release lets a later call use the copy, if the broker is in memory. Such a broker stores each record in one new
+// string. A file or a cluster may keep the strings themselves, for a call that is carried out later.
+func (c *sendCopy) release(e *entry) {
+	if e.handle&connected == 0 && !c.isTooLong && c.size <= maxPooledBytes {
+		sendCopies.Put(c)
+	}
+}
+
+// options returns the options of the only record.
+func (c *sendCopy) options(timeout C.int64_t) event.SendOptions {
+	r := &c.records[0]
+	return event.SendOptions{
+		Key:       r.Key,
+		Headers:   r.Headers,
+		Time:      r.Time,
+		Partition: r.Partition,
+		Timeout:   readTimeout(timeout),
+		Delay:     r.Delay,
+		NotBefore: r.NotBefore,
+		ID:        r.ID,
+		Latest:    r.Latest,
+	}
+}
+
+// borrow returns a string of the caller without a copy, or what is wrong with it.
+func borrow(text *C.char, length C.int64_t) (s, problem string) {
+	switch {
+	case text == nil:
+		return "", "is null"
+	case length < 0:
+		return "", "has a negative length"
+	}
+	return unsafe.String((*byte)(unsafe.Pointer(text)), length), ""
+}
+
+// borrowOptional is borrow for a string that may be NULL if it is empty.
+func borrowOptional(text *C.char, length C.int64_t) (s, problem string) {
+	if length == 0 {
+		return "", ""
+	}
+	return borrow(text, length)
+}
+
+func isAligned(p unsafe.Pointer) bool { return uintptr(p)%wordSize == 0 }
