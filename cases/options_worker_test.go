@@ -152,7 +152,6 @@ func lastAttempt(attempt int) func(worker) {
 func (w worker) retriesForever() {
 	w.fail(3)
 	w.step("[progress, t, g], returns: {members: 0, partitions: [[0, 3, 0], [0, 0, 0]]}")
-	w.WriteString("    needs: [no_limit]\n")
 }
 
 func (w worker) refuses(more object) {

@@ -1,7 +1,6 @@
 package cases_test
 
 import (
-	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -126,8 +125,6 @@ func define(definitions object, t surface.Type, side side) {
 		define(definitions, t.Of, side)
 	case surface.Extra:
 		define(definitions, t.Of, side)
-	case surface.Later:
-		define(definitions, t.Of, side)
 	case *surface.Struct:
 		definitions[definition(t, side)] = structure(t, side)
 		for _, f := range t.Fields {
@@ -149,7 +146,7 @@ func definition(t surface.Type, side side) string {
 	return strings.ReplaceAll(t.String(), " ", "_") + "_" + string(side)
 }
 
-// fieldOf describes the fields of structs, except for later fields.
+// fieldOf describes the fields of structs.
 var fieldOf = map[string]string{
 	"topic":            "The topic's name.",
 	"partition":        "The partition. The first is 0.",
@@ -220,6 +217,19 @@ var fieldOf = map[string]string{
 	"group":            "The group's name, or an empty string.",
 	"text":             "The problem, for people. Its words may change, so write {set: true}.",
 	"advice":           "What to do, for people. Its words may change, so write {set: true}.",
+	"blocked":          "The partitions that refuse records below their capacity.",
+	"ids":              "The number of ids whose window is not over.",
+	"id_window":        "For how many milliseconds the topic remembers an id.",
+	"history":          "The result of history.",
+	"history_cut_at":   "When the history has last dropped records early, or 0.",
+	"used_bytes":       "What the topic counts for max_bytes, or 0 without that option.",
+	"broker_max_bytes": "The broker's max_bytes, or 0.",
+	"damaged":          "The number of partitions in which a damaged block holds up the group.",
+	"redeliveries":     "The part of lag that is dead letters.",
+	"waiting_since":    "Like oldest, but a record that was delayed counts from when it was due.",
+	"paused_since":     "When the group was paused, or 0.",
+	"replaying":        "Whether the group has yet to settle records from the history.",
+	"full_windows":     "The number of partitions in which a full window holds up records.",
 }
 
 // optionOf describes options, and fields that can be left out.
@@ -278,16 +288,15 @@ var optionOf = map[string]string{
 
 func structure(t *surface.Struct, side side) object {
 	properties := object{}
-	var required []string
+	required := []string{}
 	for _, f := range t.Fields {
 		values := value(f.Type, side)
 		if side == returned && surface.MayBeSet(f.Type) {
 			values = object{"anyOf": list{values, ref("set")}}
 		}
-		later, isLater := f.Type.(surface.Later)
-		properties[f.Name] = describe(values, cmp.Or(later.Doc, fieldOf[f.Name]))
+		properties[f.Name] = describe(values, fieldOf[f.Name])
 		_, optional := f.Type.(surface.Optional)
-		if _, extra := f.Type.(surface.Extra); !extra && !isLater && (!optional || side == returned) {
+		if _, extra := f.Type.(surface.Extra); !extra && !t.MayBePartial() && (!optional || side == returned) {
 			required = append(required, f.Name)
 		}
 	}
@@ -306,8 +315,6 @@ func value(t surface.Type, side side) object {
 	case surface.Optional:
 		return orNull(value(t.Of, side))
 	case surface.Extra:
-		return value(t.Of, side)
-	case surface.Later:
 		return value(t.Of, side)
 	case *surface.Choice:
 		return choice(t)
@@ -434,7 +441,6 @@ func stepOf(s surface.System) object {
 		if op.Name == "calls_of" {
 			pair := &surface.Tuple{Fields: surface.Received.Fields[:2]}
 			results = append(results, describe(value(surface.List{Of: pair}, returned), "calls_of without attempts."))
-			results = append(results, describe(array(ref("string"), nil), "Deprecated: only the payloads of calls_of."))
 		}
 	}
 	step := closed([]string{"call"}, object{

@@ -52,7 +52,6 @@ cases:
   - id: concurrent-start-of-a-replay-makes-room
     spec: [EB-15, EX-50, EX-17]
     why: a send that waits is published when the only group goes back
-    needs: [safe_replay]
     new: [1]
     before:
       - {call: [create, t, 1], returns: true}
@@ -69,7 +68,6 @@ cases:
   - id: concurrent-retain-makes-room-for-a-replay
     spec: [EB-15, EX-50, EX-17]
     why: a send that waits is published when the history may grow
-    needs: [safe_replay]
     new: [1]
     before:
       - {call: [create, t, 1], returns: true}
@@ -87,7 +85,6 @@ cases:
   - id: concurrent-replay-makes-room-in-another-partition
     spec: [EB-15, EX-50, EX-17]
     why: a send that waits is published when an acknowledgement frees the history
-    needs: [safe_replay]
     new: [1]
     before:
       - {call: [create, t, 2], returns: true}
@@ -108,7 +105,6 @@ cases:
   - id: concurrent-join-begins-a-replay-and-makes-room
     spec: [EB-15, EX-50, EX-17]
     why: a send that waits is published when the only group begins more than the capacity before the end
-    needs: [safe_replay]
     new: [1]
     before:
       - {call: [create, t, 1], returns: true}

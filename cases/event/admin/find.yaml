@@ -316,7 +316,6 @@ cases:
   - id: find-sums-up-the-groups
     spec: [EX-55]
     why: the most urgent state wins, and the groups are sorted by name
-    needs: [steady_find]
     new: [9]
     steps:
       - {call: [create, t, 2], returns: true}
@@ -343,7 +342,6 @@ cases:
   - id: find-shows-where-a-group-began
     spec: [EX-55, EX-47]
     why: a group that begins in the history has dropped only the records before its start
-    needs: [steady_find]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -403,7 +401,6 @@ cases:
   - id: find-a-dead-letter-whose-id-is-forgotten
     spec: [EX-55, EX-36]
     why: the last dead letter counts, until a new record has the id
-    needs: [steady_find]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}

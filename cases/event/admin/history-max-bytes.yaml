@@ -130,7 +130,6 @@ cases:
   - id: history-by-time-is-bounded-by-the-broker
     spec: [EX-45, EX-46]
     why: the history needs no max_bytes of its own, because it gives way
-    needs: [retain_by_time]
     new: [9, {max_bytes: 99}]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -146,7 +145,6 @@ cases:
   - id: history-by-time-has-room-for-a-replay
     spec: [EX-46, EX-50, OP-03]
     why: the replayed partition exceeds its capacity, until the broker is full
-    needs: [retain_by_time, safe_replay]
     new: [1, {max_bytes: 99}]
     steps:
       - {call: [create, t, 1], returns: true}

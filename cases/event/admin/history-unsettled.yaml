@@ -6,7 +6,6 @@ cases:
   - id: history-keeps-unsettled-records-beyond-max-bytes
     spec: [EX-49, EX-45, EX-48]
     why: they count only when they are settled, and until then the group can go back to them
-    needs: [safe_replay]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -28,7 +27,6 @@ cases:
   - id: history-keeps-the-backlog-of-a-key
     spec: [EX-49, EX-48]
     why: records that are held back are exempt, too, and give the history no since
-    needs: [safe_replay]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -46,7 +44,6 @@ cases:
   - id: new-group-begins-at-the-first-open-record
     spec: [EB-07, EX-49]
     why: it gets all that some group has not committed, also a settled record behind an unsettled one
-    needs: [safe_replay]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -63,7 +60,6 @@ cases:
   - id: open-record-waits-for-every-group
     spec: [EX-49, EB-07]
     why: while a group has gone back, it counts as unsettled even after the window has settled it
-    needs: [safe_replay]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -103,7 +99,6 @@ cases:
   - id: open-records-end-with-a-seek-or-the-last-group
     spec: [EX-49, EX-45]
     why: the history counts them at once, and drops those beyond its limit
-    needs: [safe_replay]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -124,7 +119,6 @@ cases:
   - id: failing-record-does-not-hold-back-max-bytes
     spec: [EX-49, EX-45]
     why: one record is left in the window, so only the last one is exempt; the window keeps its own copy
-    needs: [safe_replay]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -142,7 +136,6 @@ cases:
   - id: unsettled-records-of-all-groups-are-added
     spec: [EX-49, EX-48]
     why: each group has settled what the other has left, so no record is settled
-    needs: [safe_replay]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -162,7 +155,6 @@ cases:
   - id: dead-letter-in-a-window-is-no-unsettled-record
     spec: [EX-49, EX-24]
     why: only the failing record counts
-    needs: [safe_replay]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -178,7 +170,6 @@ cases:
   - id: unsettled-records-give-way-to-the-option-max-bytes
     spec: [EX-45, EX-49]
     why: the limit of the broker is for all records of a history
-    needs: [safe_replay]
     new: [9, {max_bytes: 132}]
     steps:
       - {call: [create, t, 1], returns: true}

@@ -5,7 +5,6 @@ cases:
   - id: pause-and-redeliver-restore-the-order-of-a-key
     spec: [EX-24, EX-42, EX-43]
     why: no later record was handled, so the key comes in the order of sending
-    needs: [key_progress]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -27,7 +26,6 @@ cases:
   - id: reject-takes-a-record-behind-a-redelivery
     spec: [EX-54, EX-24]
     why: it has failed, so it is pending although it is no longer the head
-    needs: [key_progress]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}

@@ -5,7 +5,6 @@ cases:
   - id: redelivery-yields-to-a-newer-record-by-partition
     spec: [EX-36, EX-52]
     why: it has the id only while no other record has, and forget ends its hold
-    needs: [redelivered_ids]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -31,7 +30,6 @@ cases:
   - id: redelivery-frees-its-id-for-reject-and-latest-by-partition
     spec: [EX-36, EX-52, EX-54]
     why: a send is a duplicate, but not with latest
-    needs: [redelivered_ids]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -53,7 +51,6 @@ cases:
   - id: redelivery-yields-to-a-newer-record-by-key
     spec: [EX-36, EX-52]
     why: it has the id only while no other record has, and forget ends its hold
-    needs: [redelivered_ids]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -79,7 +76,6 @@ cases:
   - id: redelivery-frees-its-id-for-reject-and-latest-by-key
     spec: [EX-36, EX-52, EX-54]
     why: a send is a duplicate, but not with latest
-    needs: [redelivered_ids]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -101,7 +97,6 @@ cases:
   - id: two-redeliveries-of-one-record-hold-its-id
     spec: [EX-36]
     why: the first settlement does not free it
-    needs: [redelivered_ids]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}

@@ -6,7 +6,6 @@ cases:
   - id: replay-does-not-stop-the-senders
     spec: [EX-50, EB-05, EX-17, EX-29]
     why: only the backlog of the other group fills the partition, and the replay still gets every record
-    needs: [safe_replay]
     new: [2]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -38,7 +37,6 @@ cases:
   - id: replay-lasts-until-the-group-has-caught-up
     spec: [EX-50]
     why: it goes on after the history and after a seek forward, also while the group is paused
-    needs: [safe_replay]
     new: [1]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -63,7 +61,6 @@ cases:
   - id: replay-by-key-ends-when-the-last-record-enters-the-window
     spec: [EX-50, EX-23]
     why: the group has then acknowledged all records
-    needs: [safe_replay]
     new: [2]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -81,7 +78,6 @@ cases:
   - id: replay-is-of-one-partition
     spec: [EX-50]
     why: the group does not replay a partition in which it was not moved into the history
-    needs: [safe_replay]
     new: [1]
     steps:
       - {call: [create, t, 2], returns: true}
@@ -98,7 +94,6 @@ cases:
   - id: replay-begins-more-than-the-capacity-before-the-end
     spec: [EX-50]
     why: a group that begins or is moved there replays, but not one that is exactly the capacity behind
-    needs: [safe_replay]
     new: [2]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -119,7 +114,6 @@ cases:
   - id: replay-needs-a-history-with-a-limit
     spec: [EX-50]
     why: without a limit the history has no room, and a group that is then moved into it does not replay
-    needs: [safe_replay]
     new: [1]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -141,7 +135,6 @@ cases:
   - id: replay-stops-the-senders-when-the-history-is-used-up
     spec: [EX-50]
     why: needed and retained records count to the byte, and the records that the replay has passed give way
-    needs: [safe_replay]
     new: [1]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -170,7 +163,6 @@ cases:
   - id: replay-within-the-capacity-costs-the-history-nothing
     spec: [EX-50]
     why: the history gives way only to a record beyond the capacity, and then until the sum is below max_bytes
-    needs: [safe_replay]
     new: [2]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -191,7 +183,6 @@ cases:
   - id: replay-judges-a-batch-by-the-state-before-it
     spec: [EX-50, EX-33]
     why: the batch gets the room that the other group leaves, even if its first record uses up the history
-    needs: [safe_replay]
     new: [2]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -213,7 +204,6 @@ cases:
   - id: replay-lets-due-records-in
     spec: [EX-50, EX-28]
     why: the due record waits while the history is used up, and retain makes room for it
-    needs: [safe_replay]
     new: [1]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -235,7 +225,6 @@ cases:
   - id: replay-makes-room-in-another-partition
     spec: [EX-50, EX-28]
     why: an acknowledgement frees the history, so the record that was due in the other partition is published
-    needs: [safe_replay]
     new: [1]
     steps:
       - {call: [create, t, 2], returns: true}
@@ -255,7 +244,6 @@ cases:
   - id: replay-makes-unsettled-records-give-way
     spec: [EX-50, EX-49]
     why: the record of the other partition is unsettled, but its window has a copy
-    needs: [safe_replay]
     new: [1]
     steps:
       - {call: [create, t, 2], returns: true}
@@ -274,7 +262,6 @@ cases:
   - id: replay-of-a-new-group-makes-room
     spec: [EX-50, EX-28]
     why: the partition is full without a group, until one begins more than the capacity before the end
-    needs: [safe_replay]
     new: [1]
     steps:
       - {call: [create, t, 1], returns: true}

@@ -18,7 +18,6 @@ cases:
   - id: replay-costs-a-history-without-max-bytes-nothing
     spec: [EX-50]
     why: the record that the group has passed stays, although the partition exceeds its capacity
-    needs: [safe_replay]
     new: [1, {max_bytes: 100000}]
     steps:
       - {call: [create, t, 1], returns: true}

@@ -110,7 +110,6 @@ cases:
   - id: default-time-is-the-current-one
     spec: [EX-15, EX-33, EX-47]
     why: each record has its own partition, and has arrived after 2023 and before 2248
-    needs: [safe_replay]
     new: [9]
     steps:
       - for: i

@@ -5,7 +5,6 @@ cases:
   - id: start-in-the-past-keeps-delayed-records-that-wait
     spec: [EX-47, EX-27]
     why: they were sent before the start but due after it, to the millisecond
-    needs: [safe_replay]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -23,7 +22,6 @@ cases:
   - id: start-in-the-past-keeps-a-record-with-a-delay
     spec: [EX-47, EX-27]
     why: its delay ran from the current time, so its own time does not count
-    needs: [safe_replay]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -36,7 +34,6 @@ cases:
   - id: start-in-the-past-repeats-delayed-records-that-were-handled
     spec: [EX-47, EX-48]
     why: a group that goes back and a new group by key both get all that was due since the start
-    needs: [safe_replay]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -73,7 +70,6 @@ cases:
   - id: start-in-the-past-keeps-records-without-a-time
     spec: [EX-47]
     why: a retained record from publish counts as arrived now, so only the end skips it
-    needs: [safe_replay]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -90,7 +86,6 @@ cases:
   - id: start-in-the-past-repeats-records-without-a-time
     spec: [EX-47, EX-48]
     why: in the history, they count as arrived when they were settled, but give it no since
-    needs: [safe_replay]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -104,7 +99,6 @@ cases:
   - id: seek-to-keeps-a-window-that-the-start-asks-for
     spec: [EX-47, EX-24]
     why: only the window has these records, so they stay in it, and come again from the first attempt; the other partition moves
-    needs: [safe_replay]
     new: [9]
     steps:
       - {call: [create, t, 2], returns: true}
@@ -122,7 +116,6 @@ cases:
   - id: seek-to-the-future-is-invalid
     spec: [EX-47]
     why: it would skip the backlog, so only the end may do that, even for a record that has such a time
-    needs: [past_starts]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -137,7 +130,6 @@ cases:
   - id: new-group-in-the-future-is-invalid
     spec: [EX-47]
     why: it creates no group and gives up no record, and a group that exists does not excuse it
-    needs: [past_starts]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -162,7 +154,6 @@ cases:
   - id: a-window-of-a-new-group-keeps-no-id-of-the-history
     spec: [EX-44, EX-49, EX-36]
     why: the record behind a failing one is settled, though not yet for the history, so its id is free, also when a new group takes it
-    needs: [safe_replay]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -180,7 +171,6 @@ cases:
   - id: seek-to-loses-no-record-of-a-window-that-the-start-asks-for
     spec: [EX-47, EX-24]
     why: only the window has the record, so the start is refused although the log begins with an earlier one
-    needs: [safe_replay]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}

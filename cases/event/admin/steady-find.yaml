@@ -5,7 +5,6 @@ cases:
   - id: find-ignores-a-late-group
     spec: [EX-55]
     why: the state dropped would invite sending a handled record again
-    needs: [steady_find]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -27,7 +26,6 @@ cases:
   - id: find-ignores-a-late-group-until-it-seeks-back
     spec: [EX-55, EX-47]
     why: a group that has asked for a record counts like the others
-    needs: [steady_find]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -55,7 +53,6 @@ cases:
   - id: find-shows-a-corrected-dead-letter-as-outdated
     spec: [EX-55, EX-52]
     why: the state dead_letter would invite redelivering the wrong version
-    needs: [steady_find]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -77,7 +74,6 @@ cases:
   - id: find-outdates-a-dead-letter-by-any-later-record
     spec: [EX-55, EX-36]
     why: a forgotten id needs no latest, and a delayed record counts when it is published
-    needs: [steady_find]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -104,7 +100,6 @@ cases:
   - id: find-outdates-a-dead-letter-at-once-with-latest
     spec: [EX-55, EX-52]
     why: the sender has given up the old version, also in a batch
-    needs: [steady_find]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -126,7 +121,6 @@ cases:
   - id: find-outdates-a-record-that-fails-after-its-correction
     spec: [EX-55, EX-52]
     why: its dead letter is the last one, but does not belong to the last record
-    needs: [steady_find]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}

@@ -4,7 +4,6 @@ cases:
   - id: problems-warn-before-max-bytes
     spec: [EX-58, EX-56]
     why: all topics count, the warning begins at 100 of 125 bytes, and full replaces it
-    needs: [used_bytes]
     new: [9, {max_bytes: 125}]
     steps:
       - {call: [create, t, 1], returns: true}

@@ -117,7 +117,6 @@ cases:
   - id: forget-ends-the-hold-of-a-redelivered-dead-letter
     spec: [EX-52, EX-36]
     why: the dead letter is still delivered
-    needs: [redelivered_ids]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -318,7 +317,6 @@ cases:
   - id: latest-ends-the-hold-of-a-redelivered-dead-letter
     spec: [EX-52, EX-36]
     why: the dead letter does not get the id back
-    needs: [redelivered_ids]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}

@@ -5,7 +5,6 @@ cases:
   - id: redelivery-takes-the-turn-of-its-head
     spec: [EX-24]
     why: the head was in flight and then backed off, and it keeps its attempts; a later redelivery passes it, too
-    needs: [key_progress]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -28,7 +27,6 @@ cases:
   - id: redeliveries-all-enter-before-the-turn-of-a-head
     spec: [EX-24, EX-23]
     why: any of them may have its key, and a call moves only 256
-    needs: [key_progress]
     new: [999]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -43,7 +41,6 @@ cases:
   - id: redeliveries-behind-a-head-do-not-crowd-a-window
     spec: [EX-23, EX-24]
     why: another key passes 1,024 of them
-    needs: [key_progress]
     new: [2000, {kafka_limits: true}]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -59,7 +56,6 @@ cases:
   - id: window-leaves-room-in-a-full-broker
     spec: [EX-24, OP-03]
     why: a failing record does not stop the handlers that send to its partition; its 33 bytes are less than an eighth
-    needs: [key_progress]
     new: [9, {max_bytes: 272}]
     steps:
       - {call: [create, t, 1], returns: true}

@@ -16,7 +16,6 @@ cases:
   - id: replace-and-cancel-beside-a-redelivery-with-the-same-id
     spec: [EX-52, EX-39, EX-36]
     why: the delayed record is replaced, and the dead letter gets the id only after cancel
-    needs: [redelivered_ids]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -34,7 +33,6 @@ cases:
   - id: duplicate-of-several-redeliveries-gets-the-lowest-offset
     spec: [EX-36]
     why: the order in which they were offered again does not count
-    needs: [redelivered_ids]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}

@@ -621,7 +621,6 @@ cases:
   - id: window-counts-only-fronts-without-a-rest
     spec: [EX-23]
     why: records in a back-off do not keep the others out, and they come again although the window is full
-    needs: [resting_fronts]
     new: [2000, {kafka_limits: true}]
     steps:
       - {call: [create, t, 1], returns: true}

@@ -5,7 +5,6 @@ cases:
   - id: redelivery-holds-its-id-by-partition
     spec: [EX-36]
     why: a repeated send does not run the job twice, and no id window begins
-    needs: [redelivered_ids]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -36,7 +35,6 @@ cases:
   - id: redelivery-holds-its-id-by-key
     spec: [EX-36]
     why: a repeated send does not run the job twice, and no id window begins
-    needs: [redelivered_ids]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -67,7 +65,6 @@ cases:
   - id: redeliveries-hold-an-id-until-the-last-ends
     spec: [EX-36]
     why: the first by position counts, and deleting a group ends its holds
-    needs: [redelivered_ids]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -98,7 +95,6 @@ cases:
   - id: concurrent-redeliver-ends-the-wait-of-its-duplicate
     spec: [EB-15, EX-35, EX-36]
     why: the full partition never gets room
-    needs: [redelivered_ids]
     new: [1]
     before:
       - {call: [create, t, 1], returns: true}
@@ -117,7 +113,6 @@ cases:
   - id: concurrent-redeliver-gives-a-waiting-duplicate-the-lowest-position
     spec: [EB-15, EX-35, EX-36]
     why: the older dead letter has the higher position; the short wait lets the other thread begin its own
-    needs: [redelivered_ids, long_repairs]
     new: [1]
     before:
       - {call: [create, t, 3], returns: true}

@@ -518,7 +518,6 @@ cases:
       - {call: [reached, x, 3], returns: null}
       - {call: [stop, s, null], returns: []}
       - {call: [progress, t, g], returns: {members: 0, partitions: [[0, 3, 0], [0, 0, 0]]}}
-    needs: [no_limit]
 
   - id: written-at-serve-max-attempts-0
     spec: [SV-01, SV-11, AT-03]
@@ -534,7 +533,6 @@ cases:
       - {call: [reached, x, 3], returns: null}
       - {call: [stop, s, null], returns: []}
       - {call: [progress, t, g], returns: {members: 0, partitions: [[0, 3, 0], [0, 0, 0]]}}
-    needs: [no_limit]
 
   - id: written-new-consume-max-attempts-0
     spec: [SV-01, SV-11, AT-03]
@@ -549,7 +547,6 @@ cases:
       - {call: [retry_now, t, g], returns: 1}
       - {call: [consume, s, t, g, [{ret: throw}], {max_attempts: 0, backoff: 86400000}], returns: "a#3"}
       - {call: [progress, t, g], returns: {members: 0, partitions: [[0, 3, 0], [0, 0, 0]]}}
-    needs: [no_limit]
 
   - id: written-at-consume-max-attempts-0
     spec: [SV-01, SV-11, AT-03]
@@ -564,7 +561,6 @@ cases:
       - {call: [retry_now, t, g], returns: 1}
       - {call: [consume, s, t, g, [{ret: throw}], {max_attempts: 0, backoff: 86400000}], returns: "a#3"}
       - {call: [progress, t, g], returns: {members: 0, partitions: [[0, 3, 0], [0, 0, 0]]}}
-    needs: [no_limit]
 
   - id: written-new-serve-retry-for-an-hour
     spec: [SV-01, SV-11, AT-03]
@@ -1402,7 +1398,6 @@ cases:
       - {call: [reached, x, 3], returns: null}
       - {call: [stop, s, null], returns: []}
       - {call: [progress, t, g], returns: {members: 0, partitions: [[0, 3, 0], [0, 0, 0]]}}
-    needs: [no_limit]
 
   - id: pair-serve-threads-and-retry-for-an-hour
     spec: [SV-01, SV-11]
@@ -1601,7 +1596,6 @@ cases:
       - {call: [reached, x, 3], returns: null}
       - {call: [stop, s, null], returns: []}
       - {call: [progress, t, g], returns: {members: 0, partitions: [[0, 3, 0], [0, 0, 0]]}}
-    needs: [no_limit]
 
   - id: pair-serve-callbacks-and-retry-for-an-hour
     spec: [SV-01, SV-11]
@@ -1858,7 +1852,6 @@ cases:
       - {call: [reached, x, 3], returns: null}
       - {call: [stop, s, null], returns: []}
       - {call: [progress, t, g], returns: {members: 0, partitions: [[0, 3, 0], [0, 0, 0]]}}
-    needs: [no_limit]
 
   - id: pair-serve-batches-and-retry-for-an-hour
     spec: [SV-01, SV-11]
@@ -2094,7 +2087,6 @@ cases:
       - {call: [retry_now, t, g], returns: 1}
       - {call: [consume, s, t, g, [{ret: throw}], {max_attempts: 0, backoff: 86400000, batches: [2, 0], handler_timeout: 86400000, member: m, timeout: 86400000}], returns: "a#3"}
       - {call: [progress, t, g], returns: {members: 0, partitions: [[0, 3, 0], [0, 0, 0]]}}
-    needs: [no_limit]
 
   - id: pair-consume-batches-and-retry-for-an-hour
     spec: [SV-01, SV-11]

@@ -5,7 +5,6 @@ cases:
   - id: history-expires-on-a-quiet-topic
     spec: [EX-46]
     why: no call returns or counts the record, although nothing has changed the broker since
-    needs: [safe_replay]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -22,7 +21,6 @@ cases:
   - id: duration-begins-when-the-record-is-settled
     spec: [EX-46, EX-49]
     why: a record that waits in a window does not expire, so the group can go back to it
-    needs: [safe_replay]
     new: [9]
     steps:
       - {call: [create, idle, 1], returns: true}

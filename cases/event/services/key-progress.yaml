@@ -5,7 +5,6 @@ cases:
   - id: reject-frees-the-worker-by-key
     spec: [SV-28, EX-54]
     why: the next record is handled, and stop does not wait for the handler that hangs
-    needs: [key_progress]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -22,7 +21,6 @@ cases:
   - id: reject-frees-the-worker-by-partition
     spec: [SV-28, EX-54]
     why: the next record is handled, and stop does not wait for the handler that hangs
-    needs: [key_progress]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -39,7 +37,6 @@ cases:
   - id: reject-cancels-the-handler
     spec: [SV-28, SV-18]
     why: the error with which it then ends is no failure
-    needs: [key_progress]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -54,7 +51,6 @@ cases:
   - id: service-runs-three-handlers-of-a-record-that-hangs
     spec: [SV-29, SV-16]
     why: the other attempts fail without a handler
-    needs: [key_progress]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -66,7 +62,6 @@ cases:
   - id: service-gives-a-record-that-has-hung-an-extra-attempt
     spec: [SV-29]
     why: an outage may be over although its handlers still hang
-    needs: [extra_attempts]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -78,7 +73,6 @@ cases:
   - id: service-goes-on-doubling-the-gap-of-extra-attempts
     spec: [SV-29]
     why: an outage may last as long as retry_for, so attempt 128 calls the handler, too
-    needs: [extra_attempts, late_attempts]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}

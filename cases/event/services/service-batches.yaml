@@ -231,7 +231,6 @@ cases:
   - id: service-batches-fill-a-window-of-1024-fronts
     spec: [SV-20, EX-23]
     why: a batch can have 64 records, and the last record enters the window although 1,024 others back off
-    needs: [resting_fronts]
     new: [2000, {kafka_limits: true}]
     steps:
       - {call: [create, t, 1], returns: true}

@@ -189,7 +189,6 @@ cases:
 
   - id: declared-group-without-a-service-counts-at-close
     spec: [SV-13]
-    needs: [unjoined_warning]
     why: one group has handled the records, but the other group has never got them
     new: [0, {at: ""}]
     steps:
@@ -203,7 +202,6 @@ cases:
 
   - id: group-that-never-had-a-member-counts-at-close
     spec: [SV-13]
-    needs: [unjoined_warning]
     why: the program only sends, and the group's order does not matter
     new: [4]
     steps:

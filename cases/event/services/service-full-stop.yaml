@@ -5,7 +5,6 @@ cases:
   - id: stop-ends-the-wait-of-a-handler-for-room
     spec: [SV-35, EX-17, EX-33]
     why: nobody runs the next stage; the only attempt is not used up, u keeps its capacity, and another thread's send waits on until there is room
-    needs: [safe_stops]
     new: [1]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -28,7 +27,6 @@ cases:
   - id: stop-gives-back-a-batch-that-waits-for-room
     spec: [SV-35, SV-40, EX-33]
     why: the handler needs the room of its own record; the settled record stays settled, and a return acknowledges no other
-    needs: [safe_stops]
     new: [1]
     steps:
       - {call: [create, t, 3], returns: true}
@@ -54,7 +52,6 @@ cases:
   - id: stop-of-a-loop-ends-the-wait-of-its-body-for-room
     spec: [SV-35]
     why: the loop cannot end before its body does
-    needs: [safe_stops]
     new: [1]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -69,7 +66,6 @@ cases:
   - id: stop-ends-the-waits-of-on-error-and-a-callback-for-room
     spec: [SV-35, SV-08, SV-09]
     why: on_error could not report the failure, so the record comes again; the callback's send begins during the stop
-    needs: [safe_stops]
     new: [1]
     steps:
       - {call: [create, t, 1], returns: true}

@@ -6,7 +6,7 @@ cases:
   - id: loop-names-a-record-that-ten-loops-have-given-back
     spec: [SV-39]
     why: a program that starts its loop again after each error never gets to the second record
-    needs: [return_log]
+    needs: [worker_log]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -29,7 +29,7 @@ cases:
   - id: loop-names-a-batch-that-ten-loops-have-given-back
     spec: [SV-39, SV-20]
     why: break releases the records of a batch
-    needs: [return_log]
+    needs: [worker_log]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -51,7 +51,7 @@ cases:
   - id: service-names-a-released-record-once
     spec: [SV-39]
     why: nine releases are not enough for the first record, and 25 give one entry for the second
-    needs: [return_log]
+    needs: [worker_log]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -64,7 +64,7 @@ cases:
   - id: service-names-one-of-the-records-that-are-released-with-a-delay
     spec: [SV-39]
     why: an outage makes the handlers release every record, so the log names only one in a minute
-    needs: [return_log]
+    needs: [worker_log]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -77,7 +77,7 @@ cases:
   - id: service-counts-the-releases-of-each-attempt
     spec: [SV-39]
     why: the first record fails between its releases, so only the second is named
-    needs: [return_log]
+    needs: [worker_log]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}

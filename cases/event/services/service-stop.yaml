@@ -60,7 +60,6 @@ cases:
 
   - id: service-wait-returns-when-stop-has-given-up
     spec: [SV-04, SV-10]
-    needs: [safe_replay]
     why: a program that stops in its signal handler can exit, although the handler still runs
     new: [4]
     steps:
@@ -77,7 +76,6 @@ cases:
 
   - id: service-wait-returns-when-drain-has-given-up-on-a-callback
     spec: [SV-04, SV-06, SV-10]
-    needs: [safe_replay]
     why: neither the running callback nor the last on_revoked delays the end of the program
     new: [4]
     steps:

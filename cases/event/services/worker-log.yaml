@@ -77,7 +77,7 @@ cases:
   - id: log-has-a-retry-with-a-reason
     spec: [SV-37]
     why: a loop has no other way to log a failure; a retry without a reason and a release are no news
-    needs: [retry_log]
+    needs: [worker_log]
     new: [4]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -98,7 +98,7 @@ cases:
   - id: log-has-the-retry-of-a-handler-with-a-reason
     spec: [SV-37, SV-31]
     why: the last attempt has only the line of its dead letter
-    needs: [retry_log]
+    needs: [worker_log]
     new: [4]
     steps:
       - {call: [create, t, 1], returns: true}

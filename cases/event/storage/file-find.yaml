@@ -5,7 +5,6 @@ cases:
   - id: file-keeps-what-find-shows
     spec: [FI-02, FI-09, EX-55, EX-36]
     why: a backup also has the dropped records, and the ids of dead letters and redeliveries
-    needs: [redelivered_ids]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}

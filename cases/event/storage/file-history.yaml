@@ -83,7 +83,6 @@ cases:
   - id: file-keeps-the-arrival-of-a-delayed-record
     spec: [FI-02, FI-09, EX-47]
     why: a backup knows when the records were due, in the history and after it
-    needs: [safe_replay]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -106,7 +105,6 @@ cases:
   - id: file-keeps-which-records-are-open
     spec: [FI-02, FI-09, EX-49]
     why: the settled record stays settled in a second window, and a new group begins at the open one
-    needs: [safe_replay]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -128,7 +126,6 @@ cases:
   - id: file-keeps-a-replay
     spec: [FI-02, FI-09, EX-50]
     why: the group has left the history, and the partition retains more than its capacity
-    needs: [safe_replay]
     new: [1]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -153,7 +150,6 @@ cases:
   - id: file-has-room-for-a-replay-without-max-bytes
     spec: [EX-50, EX-46]
     why: a history with a duration alone is never used up
-    needs: [safe_replay]
     new: [1]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -170,7 +166,6 @@ cases:
   - id: file-counts-a-replay-exactly-in-a-new-history
     spec: [FI-09, EX-50]
     why: the removed record shares a block with the retained ones, but does not count
-    needs: [safe_replay]
     new: [1]
     steps:
       - {call: [create, t, 1], returns: true}

@@ -5,7 +5,6 @@ cases:
   - id: file-names-a-record-that-three-connections-have-given-back
     spec: [CL-18, EX-56, EX-54]
     why: two connections are not enough, the record stays first, and reject needs no delivery
-    needs: [safe_stops]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -31,7 +30,6 @@ cases:
   - id: file-does-not-name-a-record-that-its-handlers-release
     spec: [CL-18]
     why: these workers outlive the record
-    needs: [safe_stops]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}

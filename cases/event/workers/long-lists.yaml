@@ -152,7 +152,6 @@ cases:
   - id: dead-letters-of-more-than-one-step
     spec: [EX-08]
     why: the whole list is validated first, and each step of 65,536 numbers has the order of the dead letters
-    needs: [long_repairs]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}

@@ -15,7 +15,6 @@ import (
 // idioms maps patterns for the methods and options that the kit's table lacks to the reason why they may stay so.
 var idioms = map[string]string{
 	`\w+\.Append\w+`:                       "the call without Append, into the caller's slice",
-	`\w+\.Send\w*WithReceipts?`:            "the kit's send and send_many; Go's released result cannot say duplicate",
 	`Broker\.(Serve|Consume)Batches`:       "the option batches of serve and consume, because the handler has another type",
 	`\w+Options\.NoJitter`:                 "jitter: false, because a bool in a struct cannot be omitted",
 	`CreateOptions\.Partitions`:            "the option partition_count",
@@ -110,8 +109,6 @@ func kitFields(t surface.Type) []surface.Param {
 	case surface.List:
 		return kitFields(t.Of)
 	case surface.Optional:
-		return kitFields(t.Of)
-	case surface.Later:
 		return kitFields(t.Of)
 	case *surface.Struct:
 		return t.Fields

@@ -72,7 +72,6 @@ type mutateFlags struct {
 	jobs    int
 	timeout time.Duration
 	verbose bool
-	page    scorePage
 }
 
 // A sourceFolder has the source of a system or a home, with its subfolders.
@@ -111,7 +110,6 @@ func mutateCommand() *cobra.Command {
 	flags.Uint64Var(&f.seed, "seed", 0, "the `SEED` of the sample; 0 for a random one")
 	flags.IntVar(&f.jobs, "jobs", runtime.NumCPU(), "number of changes that are tested at the same time")
 	flags.DurationVar(&f.timeout, "timeout", 30*time.Second, "time limit for a case")
-	f.page.addFlag(flags)
 	flags.BoolVarP(&f.verbose, "verbose", "v", false, "print every stage and every change")
 	return cmd
 }
@@ -144,10 +142,8 @@ func (f *mutateFlags) check() error {
 		return fmt.Errorf("--jobs: %d is below 1", f.jobs)
 	case f.timeout <= 0:
 		return fmt.Errorf("--timeout: %s is not above 0", f.timeout)
-	case f.page.file != "" && (f.since != "" || f.exempt):
-		return errors.New("--score: the page is about all changes outside exempt code, so --since and --exempt are not allowed")
 	}
-	return f.page.check(f)
+	return nil
 }
 
 func (f *mutateFlags) run(ctx context.Context, stdout, stderr io.Writer) error {
@@ -183,7 +179,7 @@ func (f *mutateFlags) run(ctx context.Context, stdout, stderr io.Writer) error {
 	if code != runner.ExitOK {
 		return exit(code)
 	}
-	return f.page.write()
+	return nil
 }
 
 // A mutatedSource has the mutants of one system.
@@ -291,7 +287,6 @@ func (f *mutateFlags) system(
 	score := mutation.NewScore(s.system, results, len(chosen) == len(s.mutants))
 	score.Missing = s.missing
 	score.Text(stdout)
-	f.page.add(score, results)
 	return &score, nil
 }
 

@@ -60,10 +60,3 @@ func TestMutate_PathSelectsFilesAndPackages(t *testing.T) {
 	cluster.exempt = false
 	assert.ErrorContains(t, cluster.check(), `no source to change for "cluster"`)
 }
-
-func TestMutate_ScoreNeedsAllChanges(t *testing.T) {
-	for _, flag := range []string{"--since=HEAD", "--exempt"} {
-		_, _, stderr := conform(t, "mutate", "--score=SCORE.md", flag)
-		assert.Contains(t, stderr, "conform: --score: ", flag)
-	}
-}

@@ -42,7 +42,6 @@ func TestOldReports_AreGoneAfterAnEarlyEnd(t *testing.T) {
 		"check --history missing --html old",
 		"diff missing missing --json old",
 		"explain --html old",
-		"mutate --score old",
 	} {
 		inFolderWith(t, map[string]string{"old": oldDiff, "broken.yaml": "["})
 		code, _, _ := conform(t, strings.Fields(line)...)

@@ -72,7 +72,6 @@ func TestOverwrite_KnowsOurReports(t *testing.T) {
 
 	for _, replaceable := range []string{
 		`{"exit": 0, "summary": "ok: 4 of 5 judged cases passed on 1 surface", "surfaces": [`,
-		"# How much the corpus finds by itself\n",
 		oldPage,
 		"### No case was judged\n\n| surface | passed | failed |",
 		"\r\n", // from echo

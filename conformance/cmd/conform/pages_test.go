@@ -127,24 +127,6 @@ func (v *values) names(params []surface.Param, quote string) (names []string) {
 	return names
 }
 
-// fields returns the keys of a struct, and then the later ones of each feature.
-func (v *values) fields(s *surface.Struct) string {
-	var features []string
-	byFeature := map[string][]surface.Param{}
-	for _, f := range s.Fields {
-		later, _ := f.Type.(surface.Later)
-		if byFeature[later.Feature] == nil {
-			features = append(features, later.Feature)
-		}
-		byFeature[later.Feature] = append(byFeature[later.Feature], f)
-	}
-	form := "`{" + strings.Join(v.names(byFeature[""], `"`), ", ") + "}`"
-	for _, feature := range features[1:] {
-		form += fmt.Sprintf("; with `%s` also `%s`", feature, strings.Join(v.names(byFeature[feature], `"`), ", "))
-	}
-	return form
-}
-
 func (v *values) add(t surface.Type) {
 	form := ""
 	switch t := t.(type) {
@@ -156,16 +138,14 @@ func (v *values) add(t surface.Type) {
 		v.add(t.Of)
 	case surface.Extra:
 		v.add(t.Of)
-	case surface.Later:
-		v.add(t.Of)
 	case *surface.Tuple:
 		form = "`[" + strings.Join(v.names(t.Fields, ""), ", ") + "]`"
 	case *surface.Struct:
-		form = v.fields(t)
+		form = "`{" + strings.Join(v.names(t.Fields, `"`), ", ") + "}`"
 	case *surface.Options:
 		form = "`{" + strings.Join(v.names(t.Fields, `"`), ", ") + "}`, at least one of these"
 		if surface.MayBeEmpty(t) {
-			form += ", or none with `" + surface.SendDefaults + "`"
+			form += ", or none"
 		}
 	case *surface.Choice:
 		for i, value := range t.Values {

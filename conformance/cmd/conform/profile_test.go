@@ -1,13 +1,10 @@
 package main
 
 import (
-	"os"
-	"path/filepath"
 	"testing"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/runner"
 	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
 )
 
 func TestProfile_ABrokerWithOnlyTheCorePassesIt(t *testing.T) {
@@ -49,10 +46,3 @@ func TestProfile_ThatLeavesNothingIsRefused(t *testing.T) {
 	}
 }
 
-func TestRun_AKnownFailureOfAnAliasStillCounts(t *testing.T) {
-	known := filepath.Join(t.TempDir(), "known.txt")
-	require.NoError(t, os.WriteFile(known, []byte("history-wrong-join-group careless fail why"), 0o600))
-	code, out, _ := conform(t, "run", stub("careless"), "--known-failing", known, "history-wrong-join-group")
-	assert.Equal(t, runner.ExitOK, code, out)
-	assert.Contains(t, out, "this case only repeated wrong-join-group: list that case instead")
-}

@@ -89,8 +89,8 @@ each of its cases that applies to the surface. A line with an id wins over a
 pattern, and a pattern over later patterns. The verdict is fail, crash, timeout,
 or flaky, which accepts these three and a pass. The reason is the rest of the
 line. Listed cases still run. The exit code is 5 if one of them has another
-verdict, or if a line has no case that is left to it. A line for a case of an
-earlier version only gets a warning.
+verdict, or if other lines have all cases of a line. A line that matches no
+case only gets a warning.
 
 --write-known-failing writes or updates such a list, and the run uses it. It
 waits for each case that hangs. To find flaky cases, it then repeats the others
@@ -216,9 +216,8 @@ func (f *runFlags) run(cmd *cobra.Command, patterns []string) error {
 			return err
 		}
 	}
-	known, retired := runner.SplitRetired(p.options.Known, p.all)
-	run.Stale, run.Retired = runner.Compare(known, run.Reports, p.all, f.targets.names()), retired
-	runner.MarkAliases(p.options.Known, run.Reports)
+	run.Stale = runner.Compare(p.options.Known, run.Reports, p.all, f.targets.names())
+	run.Orphans = runner.Orphans(p.options.Known, p.all)
 	if f.targets.areDefault() {
 		run.Reports = withoutUnused(run.Reports)
 	}

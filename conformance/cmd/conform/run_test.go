@@ -127,18 +127,18 @@ func TestRun_NoFalseGreen(t *testing.T) {
 func TestRun_RequiredFeatureWhoseCasesCannotRun(t *testing.T) {
 	const (
 		create   = "steps: [{call: [create_topic, t], returns: true}"
-		withNull = create + ", {call: [create_topic, null], raises: invalid_argument}]}\n"
+		withNull = create + ", {call: [create_topic, null], raises: invalid_argument}"
 		head     = "system: pubsub\ncases:\n- {id: plain, spec: [PS-01], why: b, " + create + "]}\n"
-		skipped  = "- {id: skipped, spec: [PS-01], why: b, new: [{block_timeout: 0}], " + withNull
-		runnable = "- {id: runnable, spec: [PS-01], why: b, " + withNull
+		skipped  = "- {id: skipped, spec: [PS-01], why: b, " + withNull + ", {call: [redeliver, t, a], returns: 0}]}\n"
+		runnable = "- {id: runnable, spec: [PS-01], why: b, " + withNull + "]}\n"
 	)
 	run := func(cases string, patterns ...string) (int, string) {
-		code, out, stderr := conform(t, append([]string{"run", stub("short-form"), "--require=null_strings", "--cases=" + folderWith(t, cases)}, patterns...)...)
+		code, out, stderr := conform(t, append([]string{"run", stub("no-redeliver"), "--require=null_strings", "--cases=" + folderWith(t, cases)}, patterns...)...)
 		return code, out + stderr
 	}
 	code, out := run(head + skipped)
 	assert.Equal(t, runner.ExitBroken, code)
-	assert.Contains(t, out, "null_strings is required, but none of its cases can run: for example, skipped also needs block_timeout\n")
+	assert.Contains(t, out, "null_strings is required, but none of its cases can run: for example, skipped also needs redeliver\n")
 	code, out = run(head+skipped, "plain")
 	assert.Equal(t, runner.ExitOK, code, out)
 	code, out = run(head+skipped+runnable, "plain", "skipped")
@@ -238,7 +238,11 @@ func TestRun_KnownFailing(t *testing.T) {
 	out, code = known("fail-another-offset faithful crash r\nno-such-case faithful fail r\n", "fail-another-offset")
 	assert.Equal(t, runner.ExitStale, code, out)
 	assert.Contains(t, out, "STALE  list of known failures, line 1: fail-another-offset on faithful (crash): its verdict is now fail\n")
-	assert.Contains(t, out, "STALE  list of known failures, line 2: no-such-case on faithful (fail): there is no such case\n")
+	assert.Contains(t, out, "WARNING  list of known failures, line 2: no-such-case on faithful (fail): there is no such case")
+
+	out, code = known("fail-another-offset faithful fail r\nno-such-case faithful fail r\n", "fail-another-offset", "--json=-")
+	assert.Equal(t, runner.ExitOK, code, out)
+	assert.Regexp(t, `"retired": \[\s*"line 2: no-such-case`, out)
 
 	out, code = known("fail-another-offset faithful fail\n")
 	assert.Equal(t, runner.ExitUsage, code)

@@ -71,7 +71,7 @@ func TestStart_Breaks(t *testing.T) {
 		{"protocol-2", `does not have "protocol": 1`, ""},
 		{"no-errors", "no type for invalid_argument", ""},
 		{"one-error", "has one type for two kinds of error", ""},
-		{"old-feature", `has the unknown feature "null_string"`, ""},
+		{"bad-feature", `has the unknown feature "null_string", "safe_replay"; delete each such name`, ""},
 	} {
 		t.Run(tc.stub, func(t *testing.T) {
 			_, err := adapter.Start(t.Context(), adaptertest.Command(tc.stub), ample)

@@ -84,9 +84,6 @@ func (a *Adapter) compare(ctx context.Context, r Request, profiles profile.Selec
 		for i, call := range calls {
 			value, err := m.Call(call.Op, call.Args)
 			got := response.Results[thread][i]
-			if (corpus.Step{Call: call, Returns: got.Value}).HasShortForm() {
-				value = corpus.ShortForm(call.Op, value)
-			}
 			value, got.Value = profiles.Comparable(call.Op, value), profiles.Comparable(call.Op, got.Value)
 			want := resultOf(value, err, native)
 			if err := differ(r.System+": "+call.Op, want, got, native); err != nil {

@@ -85,8 +85,7 @@ func (x *examination) checks(ctx context.Context, hello Hello) []Finding {
 	}
 	findings = append(findings, x.check(ctx, "errors of the adapter differ from those of the broker",
 		"return the full name of the type of each error, not always the same name",
-		func() error { return x.adapter.probeErrors(ctx) }))
-	findings = append(findings, x.reportShortForm(ctx)...)
+		func() error { return x.adapter.Probe(ctx) }))
 	if hello.Has("pubsub") && hello.Has(surface.PubSubThreads) {
 		findings = append(findings, x.checkLanes(ctx)...)
 	}

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode/utf8"
 
@@ -26,8 +27,6 @@ type Hello struct {
 	Features       []string          `json:"features"`
 	Errors         map[string]string `json:"errors"` // kind of error => full name of the native type
 	Serial         bool              `json:"serial"` // it cannot make calls at the same time
-
-	ShortForm bool `json:"-"` // calls_of returns only payloads; [Adapter.Probe] finds this out
 }
 
 func parseHello(line []byte) (Hello, error) {
@@ -69,18 +68,25 @@ func (h Hello) fault() string {
 	case h.Errors[surface.InvalidArgument] == h.Errors[surface.TimedOut]:
 		return `has one type for two kinds of error`
 	}
-	// Adapters for version 0.6 name the feature replace, which no case needs any more.
-	features := slices.DeleteFunc(slices.Clone(h.Features), func(name string) bool { return name == "replace" })
-	return strange("system", h.Systems, surface.SystemNames()) + strange("feature", features, surface.Features)
+	if unknown := unknownNames(h.Systems, surface.SystemNames()); unknown != "" {
+		return fmt.Sprintf("has the unknown system %s; the kit knows %s", unknown, strings.Join(surface.SystemNames(), ", "))
+	}
+	if unknown := unknownNames(h.Features, surface.Features); unknown != "" { // a misspelt name would skip cases
+		return fmt.Sprintf("has the unknown feature %s; delete each such name, or correct it; the kit knows %s",
+			unknown, strings.Join(surface.Features, ", "))
+	}
+	return ""
 }
 
-// strange describes a name that the kit does not know. A misspelt name would skip cases.
-func strange(what string, names, all []string) string {
-	i := slices.IndexFunc(names, func(name string) bool { return !slices.Contains(all, name) })
-	if i < 0 {
-		return ""
+// unknownNames lists the names that are not among the known ones. It returns "" if all are known.
+func unknownNames(names, known []string) string {
+	var unknown []string
+	for _, name := range names {
+		if !slices.Contains(known, name) {
+			unknown = append(unknown, strconv.Quote(name))
+		}
 	}
-	return fmt.Sprintf("has the unknown %s %q; the kit knows %s", what, names[i], strings.Join(all, ", "))
+	return strings.Join(unknown, ", ")
 }
 
 // object validates a line, and returns the members of the JSON object that it must be.

@@ -9,15 +9,8 @@ import (
 
 // Probe makes calls that fail in the adapter, not in the broker: of an unknown operation,
 // and with too many arguments. It returns a Break if the adapter reports an error that cases
-// expect: then it would pass every case that expects one. It also sets [Hello.ShortForm].
+// expect: then it would pass every case that expects one.
 func (a *Adapter) Probe(ctx context.Context) error {
-	if err := a.probeErrors(ctx); err != nil {
-		return err
-	}
-	return a.probeForm(ctx)
-}
-
-func (a *Adapter) probeErrors(ctx context.Context) error {
 	for _, system := range a.hello.Systems {
 		r := requestOf(0, system, first[system])
 		good := r.Threads[0][0]

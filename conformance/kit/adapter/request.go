@@ -61,5 +61,5 @@ func (r Request) lists() [][]corpus.Call {
 }
 
 // prepares reports whether there are calls before the threads. If not, the field is
-// left out, for adapters that do not know it.
+// left out.
 func (r Request) prepares() bool { return r.Record && len(r.Before) > 0 }

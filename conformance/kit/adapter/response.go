@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strconv"
 
+	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/eventbroker/eventbroker/conformance/kit/wire"
 	"github.com/tidwall/gjson"
 )
@@ -54,7 +55,7 @@ func (r Request) parse(line []byte) (Response, error) {
 		return response, broken(line, "%v", err)
 	}
 	for i, raw := range lists {
-		results, err := parseThread(raw, len(want[i]))
+		results, err := parseThread(raw, want[i])
 		if err != nil {
 			return response, broken(line, "%v", err)
 		}
@@ -81,8 +82,8 @@ func (r Request) checkID(raw gjson.Result) error {
 	return nil
 }
 
-func parseThread(raw gjson.Result, calls int) ([]Result, error) {
-	items, err := list(raw, "a thread's results", calls)
+func parseThread(raw gjson.Result, calls []corpus.Call) ([]Result, error) {
+	items, err := list(raw, "a thread's results", len(calls))
 	if err != nil {
 		return nil, err
 	}
@@ -90,6 +91,10 @@ func parseThread(raw gjson.Result, calls int) ([]Result, error) {
 	for i, item := range items {
 		if results[i], err = parseResult(item); err != nil {
 			return nil, fmt.Errorf("result %d %w", i+1, err)
+		}
+		if calls[i].Op == corpus.CallsOf && item.Get("ok.0").Type == gjson.String {
+			return nil, errors.New("each item of calls_of must be [offset, payload], " +
+				"or for the profile subscriptions [offset, payload, attempt]")
 		}
 		if i > 0 && results[i].beginsWithin(results[i-1]) {
 			return nil, fmt.Errorf("call %d began before the previous call of its thread returned", i+1)

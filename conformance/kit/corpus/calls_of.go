@@ -10,11 +10,8 @@ import (
 	"gopkg.in/yaml.v3"
 )
 
-// CallsOf is the step that returns the calls of a handler. The kit compares the parts that the case has:
-//
-//   - [offset, payload, attempt] is the long form of an item.
-//   - [offset, payload] is the form of the core.
-//   - The payload alone is the short form, which is deprecated.
+// CallsOf is the step that returns the calls of a handler. An item is [offset, payload, attempt], or in the form of the
+// core [offset, payload]. The kit compares the parts that the case has.
 const CallsOf = "calls_of"
 
 // pair is an item of calls_of in the form of the core.
@@ -25,10 +22,7 @@ func resultType(op *surface.Operation, n *yaml.Node) surface.Type {
 	if op.Name != CallsOf || n.Kind != yaml.SequenceNode || len(n.Content) == 0 {
 		return op.Returns
 	}
-	switch first := firstItem(n); {
-	case first.Kind != yaml.SequenceNode:
-		return surface.List{Of: surface.Text}
-	case len(first.Content) == len(pair.Fields):
+	if first := firstItem(n); first.Kind != yaml.SequenceNode || len(first.Content) == len(pair.Fields) {
 		return surface.List{Of: pair}
 	}
 	return op.Returns
@@ -47,64 +41,28 @@ func firstItem(list *yaml.Node) *yaml.Node {
 
 // InFormOf returns a result of calls_of with only the parts that the items of the example have.
 func InFormOf(example, result any) any {
-	switch {
-	case partsOf(example) == 1:
-		return ShortForm(CallsOf, result)
-	case partsOf(example) == len(pair.Fields):
+	if hasPairs(example) {
 		return profile.WithoutAttempts(result)
 	}
 	return result
 }
 
-// partsOf returns the number of parts of the first item, or 0 if the result has no item.
-func partsOf(result any) int {
+// hasPairs reports whether the first item of a result is in the form of the core.
+func hasPairs(result any) bool {
 	list, _ := result.([]any)
 	if len(list) == 0 {
-		return 0
+		return false
 	}
-	if parts, isList := list[0].([]any); isList {
-		return len(parts)
-	}
-	return 1
+	parts, _ := list[0].([]any)
+	return len(parts) == len(pair.Fields)
 }
 
-// HasShortForm reports whether the step expects a result of calls_of in the short form.
-func (s Step) HasShortForm() bool { return s.Call.Op == CallsOf && partsOf(s.Returns) == 1 }
+// lacksAttempts reports whether the step expects a result of calls_of in the form of the core.
+func (s Step) lacksAttempts() bool { return s.Call.Op == CallsOf && hasPairs(s.Returns) }
 
-// lacksAttempts reports whether the step expects a result of calls_of that is not in the long form.
-func (s Step) lacksAttempts() bool {
-	parts := partsOf(s.Returns)
-	return s.Call.Op == CallsOf && parts > 0 && parts < len(surface.Received.Fields)
-}
-
-// ShortForm returns a result of calls_of in the short form. It does not change results of
-// other operations, or items that have no other form.
-func ShortForm(op string, result any) any {
-	list, ok := result.([]any)
-	if op != CallsOf || !ok {
-		return result
-	}
-	list = slices.Clone(list)
-	for i, item := range list {
-		if fields, _ := item.([]any); len(fields) == len(pair.Fields) || len(fields) == len(surface.Received.Fields) {
-			list[i] = fields[1]
-		}
-	}
-	return list
-}
-
-// InShortForm returns a copy of the case that expects the short form.
-func (c Case) InShortForm() *Case {
-	c.Steps = slices.Clone(c.Steps)
-	for i, step := range c.Steps {
-		c.Steps[i].Returns = ShortForm(step.Call.Op, step.Returns)
-	}
-	return &c
-}
-
-// InLongForm returns a copy of the case with the offsets and attempts of the reference model where the case leaves
-// them out. It returns false if the model contradicts the case.
-func (c Case) InLongForm() (*Case, bool) {
+// WithAttempts returns a copy of the case with the attempts of the reference model where the case leaves them out.
+// It returns false if the model contradicts the case.
+func (c Case) WithAttempts() (*Case, bool) {
 	if !slices.ContainsFunc(c.Steps, Step.lacksAttempts) {
 		return &c, true
 	}

@@ -63,39 +63,18 @@ func (r *reader) names(n *yaml.Node, what string) []string {
 	return list
 }
 
-// affectedBy maps the feature of a rule to the features of the calls whose results can depend on that rule.
-var affectedBy = map[string][]string{
-	surface.SafeReplay:    {surface.Retain, surface.CreateGroupAt, surface.SeekTo, surface.Services},
-	surface.NoLimit:       {surface.Services},
-	surface.SafeStops:     {surface.Services},
-	surface.CloseWarning:  {surface.Services},
-	surface.RetryLog:      {surface.Services},
-	surface.ExtraAttempts: {surface.Services},
-	surface.RestingFronts: {surface.Order},
-	surface.KeyProgress:   {surface.Order, surface.Services},
-	surface.RetainByTime:  {surface.Retain},
-	surface.PastStarts:    {surface.CreateGroupAt, surface.SeekTo},
+// ofServices lists the features that a case with services may name, although none of its calls shows that it needs them.
+var ofServices = []string{surface.CloseWarning, surface.WorkerLog}
 
-	surface.UnjoinedWarning: {surface.CloseWarning},
-	surface.ReturnLog:       {surface.Services},
-	surface.LateAttempts:    {surface.Services},
-
-	surface.RedeliveredIDs: {surface.ID},
-	surface.SteadyFind:     {surface.FindRecord},
-	surface.LongRepairs:    {surface.Next},
-	surface.UsedBytes:      {surface.Problems, surface.Inspect},
-}
-
-// deriveNeeds adds the features that the case uses. The file need not name them, so it stays
-// valid when a later version has a new feature for something in it. The file may not name others,
-// because surfaces would miss a case that they can run. Only the file can say that a case
-// needs the feature of a rule.
+// deriveNeeds adds the features that the case uses, so the file need not name them. The file may not name others,
+// because surfaces would miss a case that they can run.
 func (r *reader) deriveNeeds(c *Case, needs *yaml.Node) {
 	for _, feature := range c.Needs {
 		switch {
 		case !slices.Contains(surface.Features, feature):
-			r.fail(needs.Line, "needs: there is no feature %s, but %s", feature, strings.Join(surface.Features, ", "))
-		case slices.ContainsFunc(affectedBy[feature], func(used string) bool { return r.needed[used] }):
+			r.fail(needs.Line, "needs: there is no feature %s; delete the name, or correct it; the kit knows %s",
+				feature, strings.Join(surface.Features, ", "))
+		case slices.Contains(ofServices, feature) && r.needed[surface.Services]:
 		case !r.needed[feature]:
 			r.fail(needs.Line, "needs: nothing in this case needs %s", feature)
 		}

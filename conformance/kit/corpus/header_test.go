@@ -54,24 +54,24 @@ func TestReadFile_StaysValidWithANewFeature(t *testing.T) {
 	assert.Equal(t, []string{"batch", "later"}, read(t, file).Needs)
 }
 
-func TestLoad_OnlyAHistoryOrAStartMayNeedSafeReplay(t *testing.T) {
+func TestLoad_OnlyACaseWithServicesMayNameTheirLog(t *testing.T) {
 	file := func(step string) string {
-		return strings.Replace(withStep("event", step), "why: b,", "why: b, needs: [safe_replay],", 1)
+		return strings.Replace(withStep("event", step), "why: b,", "why: b, needs: [worker_log],", 1)
 	}
-	const retain = `{call: [retain, t, 0, 1], returns: true}`
-	assert.NotContains(t, read(t, withStep("event", retain)).Needs, surface.SafeReplay)
-	assert.Contains(t, read(t, file(retain)).Needs, surface.SafeReplay)
+	const serve = `{call: [serve, s, t, g, []], returns: null}`
+	assert.NotContains(t, read(t, withStep("event", serve)).Needs, surface.WorkerLog)
+	assert.Contains(t, read(t, file(serve)).Needs, surface.WorkerLog)
 
 	_, err := corpus.Load(files("a.yaml", file(`{call: [publish, t, 0, a], returns: 0}`)))
-	assert.ErrorContains(t, err, "nothing in this case needs safe_replay")
+	assert.ErrorContains(t, err, "nothing in this case needs worker_log")
 }
 
 func TestLoad_WrongArgumentsNeedTheFeaturesOfOptions(t *testing.T) {
 	cases, err := corpus.Load(files("a.yaml", `{system: pubsub, cases: [{id: wrong-arguments, spec: [PS-16], why: b,
-		new: [{block_timeout: 5}], steps: [{call: [create_topic, t], returns: true}]}]}`))
+		new: [{kafka_limits: true}], steps: [{call: [create_topic, t], returns: true}]}]}`))
 	require.NoError(t, err)
 	require.Greater(t, len(cases), 1)
 	for _, c := range cases {
-		assert.Contains(t, c.Needs, surface.BlockTimeout, c.ID)
+		assert.Contains(t, c.Needs, surface.KafkaLimits, c.ID)
 	}
 }

@@ -24,7 +24,7 @@ func TestReadFile_DerivesTheFeaturesOfServices(t *testing.T) {
 	}
 }
 
-// Released adapters lack these features, so they must skip such cases.
+// An adapter that lacks these features must skip such cases.
 func TestReadFile_DerivesTheFeatureOfALogEntry(t *testing.T) {
 	const failed = `{call: [log, 1], returns: ["handler failed: retry"]}`
 	assert.Contains(t, read(t, withStep("pubsub", failed)).Needs, "pubsub_log")
@@ -32,7 +32,7 @@ func TestReadFile_DerivesTheFeatureOfALogEntry(t *testing.T) {
 	assert.Contains(t, read(t, withStep("event", `{call: [log, 1], returns: ["serving: 0"]}`)).Needs, "worker_log")
 }
 
-// Released adapters must skip these cases, too. Only plain lanes belong to the core.
+// An adapter for the core must skip these cases. Only plain lanes belong to the core.
 func TestLoad_ThreadsOfPubSub(t *testing.T) {
 	const (
 		gate       = `steps: [{call: [open, a], returns: null}]`

@@ -45,8 +45,6 @@ func (r *reader) value(n *yaml.Node, t surface.Type, side side) any {
 		return r.value(n, t.Of, side)
 	case surface.Extra:
 		return r.value(n, t.Of, side)
-	case surface.Later:
-		return r.value(n, t.Of, side)
 	case *surface.Tuple:
 		return r.tuple(n, t, side)
 	case *surface.Struct:
@@ -115,18 +113,14 @@ func (r *reader) dictionary(n *yaml.Node, of surface.Type, side side) any {
 	return dictionary
 }
 
-// structure reads the fields of a struct. Arguments can leave out optional fields, and results later ones.
+// structure reads the fields of a struct. Arguments can leave out optional fields, and some results any field.
 func (r *reader) structure(n *yaml.Node, t *surface.Struct, side side) any {
 	fields := r.fields(n, names(t.Fields)...)
 	value := map[string]any{}
 	for _, f := range t.Fields {
 		_, optional := f.Type.(surface.Optional)
 		_, extra := f.Type.(surface.Extra)
-		later, isLater := f.Type.(surface.Later)
 		field := fields[f.Name]
-		if field != nil && isLater {
-			r.need(later.Feature)
-		}
 		switch {
 		case field != nil && side == returned && surface.MayBeSet(f.Type) && isSet(field):
 			value[f.Name] = surface.Set()
@@ -134,7 +128,7 @@ func (r *reader) structure(n *yaml.Node, t *surface.Struct, side side) any {
 			value[f.Name] = r.value(field, f.Type, side)
 		case optional && side == given:
 			value[f.Name] = nil
-		case extra || isLater:
+		case extra || t.MayBePartial():
 		case n.Kind == yaml.MappingNode:
 			r.fail(n.Line, "the %s has no %s", t, f.Name)
 		}

@@ -151,10 +151,7 @@ func (c *Case) refuse(wrong []wrongCall, at int) bool {
 	}
 	m, c.Steps = c.model(nil), nil
 	for _, call := range slices.Concat(before, refused, after) {
-		step := Answer(m, call)
-		op, _ := surface.FindOperation(c.System, call.Op)
-		step.Returns = op.ResultFor(c.Needs, step.Returns)
-		c.Steps = append(c.Steps, step)
+		c.Steps = append(c.Steps, Answer(m, call))
 	}
 	return len(refused) > 0
 }

@@ -89,8 +89,7 @@ func publishedIDs(t *model.EventTopic) []string {
 	return ids
 }
 
-// sendsRedeliveredID reports whether the call sends an id that a dead letter keeps, because it is offered again.
-// Without the feature redelivered_ids, that has another result (EX-36).
+// sendsRedeliveredID reports whether the call sends an id that a dead letter keeps, because it is offered again (EX-36).
 func sendsRedeliveredID(m model.System, call corpus.Call) bool {
 	if call.Op != "send" && call.Op != "send_many" {
 		return false
@@ -109,17 +108,6 @@ func sendsRedeliveredID(m model.System, call corpus.Call) bool {
 		_, isKept := topic.Redelivered(id)
 		return isKept
 	})
-}
-
-// needsSteadyFind reports whether the call is a find that may have another result without that feature (EX-55).
-func needsSteadyFind(m model.System, call corpus.Call) bool {
-	if call.Op != "find" {
-		return false
-	}
-	name, _ := call.Args[0].(string)
-	id, _ := call.Args[1].(string)
-	topic := m.(*model.Event).Topics[name]
-	return topic != nil && id != "" && topic.NeedsSteadyFind(id)
 }
 
 // addID sometimes gives a record an id, and the option latest.

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
-	"github.com/eventbroker/eventbroker/conformance/kit/model"
 	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 	"github.com/eventbroker/eventbroker/conformance/kit/wire"
 )
@@ -19,37 +18,8 @@ func needs(c *corpus.Case) []string {
 	needOptions(needed, system.Options, c.Options)
 	for _, step := range c.Steps {
 		needCall(needed, system, step.Call)
-		op, _ := system.Find(step.Call.Op)
-		for _, feature := range op.ResultFeatures(step.Returns) {
-			needed[feature] = true
-		}
-	}
-	redelivers := slices.ContainsFunc(c.Steps, func(s corpus.Step) bool { return s.Call.Op == "redeliver" })
-	if needed[surface.ID] && redelivers && hasCall(c, sendsRedeliveredID) {
-		needed[surface.RedeliveredIDs] = true
-	}
-	if needed[surface.Order] && (redelivers || needed[surface.MaxBytes]) && hasCall(c, mayNeedProgress) {
-		needed[surface.KeyProgress] = true
-	}
-	if needed[surface.ID] && needed[surface.FindRecord] && hasCall(c, needsSteadyFind) {
-		needed[surface.SteadyFind] = true
 	}
 	return inOrder(needed)
-}
-
-// hasCall runs the case on the model, and reports whether some call has a property that depends on the state.
-func hasCall(c *corpus.Case, is func(model.System, corpus.Call) bool) bool {
-	m, err := model.New(c.System, c.New, c.Options)
-	if err != nil {
-		return false
-	}
-	for _, step := range c.Steps {
-		if is(m, step.Call) {
-			return true
-		}
-		corpus.Answer(m, step.Call)
-	}
-	return false
 }
 
 func needsOfCall(c corpus.Case, call corpus.Call) []string {
@@ -72,44 +42,9 @@ func needCall(needed map[string]bool, system surface.System, call corpus.Call) {
 	if op.Feature != "" {
 		needed[op.Feature] = true
 	}
-	if mayNeedSafeReplay(call) {
-		needed[surface.SafeReplay] = true
-	}
-	if model.IsFuture(startOf(call)) {
-		needed[surface.PastStarts] = true
-	}
-	if retainsByTime(call) {
-		needed[surface.RetainByTime] = true
-	}
 	args, options := splitOptions(op, call.Args)
 	needAll(needed, op.Params, args)
 	needOptions(needed, op.Options, options)
-}
-
-// mayNeedSafeReplay reports whether the call gives a history a limit, or has a start between the oldest record and
-// the end. Without such calls, no result depends on the feature.
-func mayNeedSafeReplay(call corpus.Call) bool {
-	if call.Op == "retain" {
-		maxBytes, _ := call.Args[2].(int64)
-		return maxBytes > 0 || retainsByTime(call)
-	}
-	start := startOf(call)
-	return 0 < start && start < model.End
-}
-
-// mayNeedProgress reports whether the call may bring a dead letter into a window, or any record while the broker has
-// max_bytes. Without such calls, no result of the model depends on the feature.
-func mayNeedProgress(m model.System, call corpus.Call) bool {
-	e, isEvent := m.(*model.Event)
-	takes := call.Op == "next" || call.Op == "next_at"
-	takesWithMaxBytes := isEvent && takes && e.MaxBytes != 0
-	if !isEvent || (call.Op != "redeliver" && !takesWithMaxBytes) {
-		return false
-	}
-	topicName, _ := call.Args[0].(string)
-	groupName, _ := call.Args[1].(string)
-	topic := e.Topics[topicName]
-	return topic != nil && topic.Groups[groupName] != nil && topic.Groups[groupName].ByKey()
 }
 
 // splitOptions separates the options from the arguments before them.

@@ -7,13 +7,11 @@ package fuzz
 import (
 	"hash/fnv"
 	"math/rand/v2"
-	"slices"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/eventbroker/eventbroker/conformance/kit/model"
 	"github.com/eventbroker/eventbroker/conformance/kit/profile"
 	"github.com/eventbroker/eventbroker/conformance/kit/runner"
-	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 )
 
 // A Trace has a seed for the constructor and one for each step. A step depends on the
@@ -114,7 +112,7 @@ type teller struct {
 	reached *Reached
 	tracker *profile.Tracker // nil if all profiles are selected
 
-	features []string // of the surface; results lack the later fields of other features
+	features []string // of the surface
 }
 
 func newTeller(c *corpus.Case, s scope, reached *Reached) *teller {
@@ -139,24 +137,13 @@ func (t *teller) ask(call corpus.Call) bool {
 	if dependsOnTimeOrHome(t.model, call) || mayHaveSegments(t.model) {
 		return false
 	}
-	if !slices.Contains(t.features, surface.RedeliveredIDs) && sendsRedeliveredID(t.model, call) {
-		return false
-	}
-	if !slices.Contains(t.features, surface.KeyProgress) && mayNeedProgress(t.model, call) {
-		return false
-	}
-	if !slices.Contains(t.features, surface.SteadyFind) && needsSteadyFind(t.model, call) {
-		return false
-	}
 	countSituations, countHistory := t.reached.watch(t.model, call), t.reached.watchHistory(t.model, call)
 	value, err := t.model.Call(call.Op, call.Args)
 	if err == nil {
 		countSituations()
 		countHistory()
 	}
-	op, _ := surface.FindOperation(t.c.System, call.Op)
-	step := corpus.Step{Call: call, Returns: op.ResultFor(t.features, value), Raises: corpus.KindOf(err)}
-	t.c.Steps = append(t.c.Steps, step)
+	t.c.Steps = append(t.c.Steps, corpus.Step{Call: call, Returns: value, Raises: corpus.KindOf(err)})
 	t.reached.add(t.c.System, call.Op, value, err)
 	return err == nil
 }

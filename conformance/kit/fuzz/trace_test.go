@@ -106,8 +106,7 @@ func TestRetell_LeavesOutWhatCannotBeSaid(t *testing.T) {
 	assert.Equal(t, int64(-1), less.Steps[2].Returns, "nobody subscribed")
 }
 
-// A surface without safe_replay has other results than the model if a history has a limit, or a start is a time.
-func TestRetell_LeavesOutWhatDependsOnSafeReplayOrTheClock(t *testing.T) {
+func TestRetell_LeavesOutWhatDependsOnTheClock(t *testing.T) {
 	c := corpus.Case{System: "event", New: []any{int64(1)}, Steps: []corpus.Step{
 		{Call: corpus.Call{Op: "create", Args: []any{"t", int64(1)}}},
 		{Call: corpus.Call{Op: "retain", Args: []any{"t", int64(0), int64(0)}}},
@@ -118,10 +117,6 @@ func TestRetell_LeavesOutWhatDependsOnSafeReplayOrTheClock(t *testing.T) {
 	}}
 	whole, _ := fuzz.Retell(c, surface.Features)
 	assert.Len(t, whole.Steps, 5)
-	assert.Contains(t, whole.Needs, surface.SafeReplay)
-
-	less, _ := fuzz.Retell(c, []string{surface.Retain, surface.MaxBytes, surface.CreateGroupAt, surface.SeekTo})
-	assert.Equal(t, whole.Steps[:3], less.Steps)
 }
 
 // Without the broker's max_bytes, a file accepts a history with only a duration, and other homes refuse it.
@@ -137,9 +132,6 @@ func TestRetell_RetainsByTimeOnlyIfAllHomesAgree(t *testing.T) {
 	bounded, _ := fuzz.Retell(c, surface.Features)
 	require.Len(t, bounded.Steps, 2)
 	assert.Equal(t, true, bounded.Steps[1].Returns)
-
-	released, _ := fuzz.Retell(c, []string{surface.Retain, surface.MaxBytes, surface.SafeReplay})
-	assert.Len(t, released.Steps, 1)
 }
 
 func TestRetell_NoCaseIsLeft(t *testing.T) {

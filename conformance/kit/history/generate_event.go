@@ -103,16 +103,6 @@ func newEventGenerator(m *model.Event, d *drawer) *eventGenerator {
 		ids:        d.draws("set_id_window") || d.draws("forget"),
 		reserves:   d.draws("send_many") && !d.draws("publish"),
 	}
-	// Without these features, windows take more room than in the model, and a redelivery has another place and no id.
-	g.byKey = g.byKey && (!d.limited || d.has(surface.KeyProgress))
-	movesRedelivery := g.byKey && !d.has(surface.KeyProgress)
-	dropsRedeliveredID := g.ids && !d.has(surface.RedeliveredIDs)
-	if movesRedelivery || dropsRedeliveredID {
-		d.mix = slices.DeleteFunc(slices.Clone(d.mix), func(w weight) bool { return w.op == "redeliver" })
-	}
-	if d.draws("find") && !d.has(surface.SteadyFind) { // then the order of the calls decides whether the model agrees
-		d.mix = slices.DeleteFunc(slices.Clone(d.mix), func(w weight) bool { return w.op == "find" })
-	}
 	g.ruled = d.draws("join_with") && !d.draws("join") && !g.byKey && d.has(surface.JoinWith, surface.Next)
 	if g.ruled {
 		g.partitions, g.groups, g.members = max(2, g.partitions), []string{"g"}, []string{"a", "b", "c"}
@@ -284,9 +274,9 @@ func (g *eventGenerator) sendOptions(partition int64) map[string]any {
 // time returns a time in the past. It is often so early that a delayed record is due later (EX-47).
 func (g *eventGenerator) time() int64 { return g.Int64N(pick[int64](g.drawer, 4, 1000)) }
 
-// start returns only the oldest record or the end if the surface may compare a start with other times than the model.
+// start returns a time in the past, the oldest record or the end.
 func (g *eventGenerator) start() int64 {
-	if g.has(surface.SafeReplay) && g.chance(25) {
+	if g.chance(25) {
 		return g.time()
 	}
 	return pick(g.drawer, 0, 0, model.End)
@@ -306,10 +296,9 @@ func (g *eventGenerator) idWindow() int64 {
 }
 
 // historyBytes returns a limit that a few records reach, or 0. With a large capacity it is always 0, because one
-// seek could make the history so large that it has segments (EX-46). It is also 0 if the surface's history may
-// follow other rules than the model's.
+// seek could make the history so large that it has segments (EX-46).
 func (g *eventGenerator) historyBytes() int64 {
-	if g.Capacity > 4 || !g.has(surface.SafeReplay) || g.chance(20) {
+	if g.Capacity > 4 || g.chance(20) {
 		return 0
 	}
 	return 50 + g.Int64N(500)

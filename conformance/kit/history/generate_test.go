@@ -105,22 +105,6 @@ func TestGenerateFor_DrawsOnlyWhatTheSurfaceHas(t *testing.T) {
 	}
 }
 
-// A surface without safe_replay has other results than the model if a history has a limit, or a start is a time.
-func TestGenerateFor_ASurfaceWithoutSafeReplay(t *testing.T) {
-	features := slices.DeleteFunc(slices.Clone(surface.Features), func(f string) bool { return f == surface.SafeReplay })
-	drawn := map[any]bool{}
-	for seed := range uint64(60) {
-		s, err := history.GenerateFor(features, "event", seed, 2, 10)
-		require.NoError(t, err)
-		for _, call := range slices.Concat(s.Before, slices.Concat(s.Threads...)) {
-			if slices.Contains([]string{"retain", "seek_to", "create_group_at"}, call.Op) {
-				drawn[call.Args[2]] = true // max_bytes or the start
-			}
-		}
-	}
-	assert.Equal(t, map[any]bool{int64(0): true, model.End: true}, drawn)
-}
-
 // A mix for other calls would leave a small surface with little but publish.
 func TestGenerateFor_ASmallSurfaceGetsDeliveries(t *testing.T) {
 	for seed := range uint64(30) {
@@ -130,7 +114,7 @@ func TestGenerateFor_ASmallSurfaceGetsDeliveries(t *testing.T) {
 	}
 }
 
-// The records of a batch keep their ids only with the feature batch_options.
+// Records keep their ids only with the feature id.
 func TestScript_ForASurfaceWithoutIDs(t *testing.T) {
 	record := map[string]any{"payload": "a", "time": int64(0), "id": "x"}
 	s := history.Script{System: "event", Threads: [][]corpus.Call{{
@@ -139,8 +123,8 @@ func TestScript_ForASurfaceWithoutIDs(t *testing.T) {
 		{Op: "cancel", Args: []any{"t", "x"}},
 	}}}
 	features := []string{"send", surface.SendMany}
-	for ids, next := range []string{surface.ID, surface.BatchOptions, surface.Cancel, ""} {
-		assert.Equal(t, ids, strings.Count(fmt.Sprint(s.For(features).Threads), "x"), features)
+	for i, next := range []string{surface.ID, surface.Cancel, ""} {
+		assert.Equal(t, []int{0, 2, 3}[i], strings.Count(fmt.Sprint(s.For(features).Threads), "x"), features)
 		features = append(features, next)
 	}
 }

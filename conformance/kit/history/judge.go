@@ -197,14 +197,10 @@ func (h History) porcupine() porcupine.Model {
 
 // returned reports whether the call returned what the model returns.
 func (h History) returned(op Op, value any, err error) bool {
-	want := Op{Value: h.expected(op, value), Error: corpus.KindOf(err)}
+	want := Op{Value: value, Error: corpus.KindOf(err)}
 	op.Value = h.operation(op).Comparable(op.Value, want.Value)
 	return op.sameResult(want)
 }
-
-// expected returns the model's result without the later fields that the call has not returned, because a history does
-// not know the features of its adapter.
-func (h History) expected(op Op, value any) any { return h.operation(op).Comparable(value, op.Value) }
 
 func (h History) operation(op Op) surface.Operation {
 	operation, _ := surface.FindOperation(h.System, op.Call.Op)

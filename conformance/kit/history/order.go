@@ -48,7 +48,7 @@ func (h History) answers(order []Op, wrong int) (answers []Op, state string) {
 	m, _ := h.begin()
 	for i := range len(order) + 1 {
 		step := corpus.Answer(m.Copy(), order[wrong].Call)
-		answers = append(answers, Op{Value: h.expected(order[wrong], step.Returns), Error: step.Raises})
+		answers = append(answers, Op{Value: step.Returns, Error: step.Raises})
 		if i == wrong {
 			state = m.String()
 		} else if i < len(order) {

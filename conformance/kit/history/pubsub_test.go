@@ -19,11 +19,9 @@ func TestJudge_DeliveriesOfPubSub(t *testing.T) {
 	}{
 		{[]any{b, c}, ""},
 		{[]any{c}, ""},
-		{[]any{"b", "c"}, ""},
 		{[]any{[]any{int64(2), "c", int64(7)}}, ""},
 		{[]any{a, b, c}, "should have [1, b] in result[0], but has [0, a]"},
 		{[]any{c, b}, "should have [1, b] in result[0], but has [2, c]"},
-		{[]any{"c", "b"}, "should have b in result[0], but has c"},
 		{[]any{b, c, c}, "has [2, c] after the last message"},
 		{[]any{}, "lacks [2, c], and all later messages"},
 	} {

@@ -118,20 +118,6 @@ func (g *EventGroup) isLate(at EventPosition) bool {
 	return at.Offset >= 0 && at.Offset < g.Starts[at.Partition]
 }
 
-// NeedsSteadyFind reports whether a late group or an outdated dead letter may change what find returns for the id.
-func (t *EventTopic) NeedsSteadyFind(id string) bool {
-	r, isRemembered := recentOrKept(t, id)
-	if !isRemembered {
-		return slices.ContainsFunc(t.lettersWith(id), isOutdated)
-	}
-	for _, group := range t.Groups {
-		if group.isLate(EventPosition{r.Partition, r.Offset}) {
-			return true
-		}
-	}
-	return false
-}
-
 // find returns the first state that holds for the record. If its id is not remembered, only dead letters count.
 func (g *EventGroup) find(topic *EventTopic, at EventPosition, isRemembered bool) finding {
 	if !isRemembered {

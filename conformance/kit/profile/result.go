@@ -6,13 +6,13 @@ import (
 )
 
 // Comparable returns a result without the parts that belong to an extension that is not selected. Two results of the
-// core have such parts: the attempts of calls_of, and the later fields of a subscription.
+// core have such parts: the attempts of calls_of, and the fields of a subscription's versions above 0.
 func (s Selection) Comparable(op string, result any) any {
 	switch {
 	case op == "calls_of" && !s.Has(Subscriptions):
 		return WithoutAttempts(result)
 	case op == "decode_subscription" && !s.Has(Kafka):
-		return withoutLaterFields(result)
+		return inVersion0(result)
 	}
 	return result
 }
@@ -32,7 +32,7 @@ func WithoutAttempts(result any) any {
 	return calls
 }
 
-func withoutLaterFields(result any) any {
+func inVersion0(result any) any {
 	fields, is := result.(map[string]any)
 	if !is {
 		return result

@@ -75,9 +75,9 @@ func Write(c *corpus.Case, name string) (string, error) {
 	if err := writable(c, self); err != nil {
 		return "", err
 	}
-	long, ok := c.InLongForm()
+	long, ok := c.WithAttempts()
 	if !ok {
-		return "", fmt.Errorf("%s expects other payloads from calls_of than the model returns: write each as [offset, payload, attempt]", c.ID)
+		return "", fmt.Errorf("%s expects other calls from calls_of than the model returns: write each as [offset, payload, attempt]", c.ID)
 	}
 	system, _ := surface.FindSystem(c.System)
 	p := &page{Case: long, System: system, language: language}

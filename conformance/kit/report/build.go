@@ -26,7 +26,7 @@ func NewDocument(run Run, origin Origin, contract []corpus.Clause) *Document {
 	for _, s := range run.Stale {
 		d.Stale = append(d.Stale, s.String())
 	}
-	for _, s := range run.Retired {
+	for _, s := range run.Orphans {
 		d.Retired = append(d.Retired, s.String())
 	}
 	d.Clue = clue(outcomes)
@@ -157,7 +157,6 @@ func verdictOf(o runner.Outcome) Result {
 func resultOf(o runner.Outcome) Result {
 	r := verdictOf(o)
 	r.Sentence, r.Micros = timeline.Clip(Sentence(o)), new(o.Took.Microseconds())
-	r.OldFields = OldFields{o.Case.Spec, timeline.Clip(textfile.Printable(o.Detail))}
 	r.Stderr = printableText(o.Stderr)
 	if t := o.Histories; t != nil && t.Histories > 0 {
 		r.Histories = fmt.Sprintf("Checked %s with %d calls, of which %.1f %% overlapped.", plural(t.Histories, "history", "histories"), t.Calls, t.Share())

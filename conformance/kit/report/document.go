@@ -29,7 +29,7 @@ type Document struct {
 	Origin
 	Seed     *uint64   `json:"seed,omitempty" jsonschema:"The seed of a random order of the cases."`
 	Stale    []string  `json:"stale,omitzero" jsonschema:"Wrong entries in the list of known failures."`
-	Retired  []string  `json:"retired,omitempty" jsonschema:"Entries in the list of known failures whose case no longer exists. They do not fail the run."`
+	Retired  []string  `json:"retired,omitempty" jsonschema:"Entries in the list of known failures that have no case. They do not fail the run."`
 	Diff     *Diff     `json:"diff,omitempty" jsonschema:"What changed since an older report. Only from conform diff."`
 	Clue     string    `json:"clue,omitempty" jsonschema:"What most failing cases have in common, except known failures."`
 	Groups   []Group   `json:"groups,omitempty" jsonschema:"The cases that failed, except known failures. The group that explains the most comes first."`
@@ -117,7 +117,6 @@ type Result struct {
 	Hint      string         `json:"hint,omitempty" jsonschema:"For a failure outside the core: its profile, and how to leave that out."`
 	Micros    *int64         `json:"microseconds,omitempty"`
 	Evidence
-	OldFields
 }
 
 // Evidence is the large part of a result.
@@ -169,8 +168,8 @@ func Read(data []byte) (*Document, error) {
 	}
 	var d Document
 	err := json.Unmarshal(data, &d)
-	if d.Format == 0 && isUnnumbered(data) {
-		d.complete()
+	if err == nil && d.Format == 0 && isUnnumbered(data) {
+		err = d.completeUnnumbered(data)
 	}
 	var syntax *json.SyntaxError
 	switch {

@@ -18,7 +18,7 @@ import (
 type Run struct {
 	Reports []runner.Report
 	Stale   []runner.Stale
-	Retired []runner.Stale // known failures whose case no longer exists
+	Orphans []runner.Stale // known failures that have no case
 	Exit    int
 	Seed    *uint64 // of the shuffle; nil if the cases ran in order
 
@@ -56,7 +56,7 @@ func Text(w io.Writer, run Run, verbose bool) error {
 	for _, s := range run.Stale {
 		fmt.Fprintf(&b, "STALE  list of known failures, %s\n", s)
 	}
-	for _, s := range run.Retired {
+	for _, s := range run.Orphans {
 		fmt.Fprintf(&b, "WARNING  list of known failures, %s\n", s)
 	}
 	endParagraph(&b)

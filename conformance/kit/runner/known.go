@@ -105,8 +105,19 @@ func (s Stale) String() string {
 	return textfile.Printable(fmt.Sprintf("line %d: %s on %s (%s): %s", s.Known.Line, s.Known.Case, s.Known.Surface, s.Known.Verdict, s.Why))
 }
 
-// Compare marks the outcomes that the list contains, and returns the entries that are wrong. It ignores entries for
-// cases and surfaces that exist but did not run. cases is the whole corpus.
+// Orphans returns the entries that match no case. They only get a warning, because the case may belong to another
+// corpus or version. A misspelt id still shows, because the real case then fails. cases is the whole corpus.
+func Orphans(list []Known, cases []corpus.Case) (orphans []Stale) {
+	for _, entry := range list {
+		if !slices.ContainsFunc(cases, func(c corpus.Case) bool { return entry.matches(&c) }) {
+			orphans = append(orphans, Stale{entry, "there is no such case: correct or remove this line"})
+		}
+	}
+	return orphans
+}
+
+// Compare marks the outcomes that the list contains, and returns the entries that are wrong. It ignores the [Orphans],
+// and entries for cases and surfaces that exist but did not run. cases is the whole corpus.
 func Compare(list []Known, reports []Report, cases []corpus.Case, surfaces []string) []Stale {
 	contradicting := mark(list, reports)
 	var stale []Stale
@@ -144,8 +155,6 @@ func mark(list []Known, reports []Report) map[*Known][]Outcome {
 	return contradicting
 }
 
-const noSuchCase = "there is no such case"
-
 // misplaced returns why an entry of the list can never apply, or "".
 func misplaced(list []Known, entry *Known, cases []corpus.Case, surfaces []string) string {
 	var other *Known
@@ -162,7 +171,7 @@ func misplaced(list []Known, entry *Known, cases []corpus.Case, surfaces []strin
 	}
 	switch {
 	case other == nil:
-		return noSuchCase
+		return "" // it is one of the Orphans
 	case entry.isPattern():
 		return fmt.Sprintf("all its cases are on other lines, such as line %d, and the first pattern wins", other.Line)
 	}

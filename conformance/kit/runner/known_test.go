@@ -34,7 +34,7 @@ func TestParseKnown_Refuses(t *testing.T) {
 }
 
 func outcomeOf(id string, verdict runner.Verdict) runner.Outcome {
-	c := corpus.Case{System: "event", ID: id, Aliases: []string{id + "-copy"}, Spec: []string{"EB-01"}, Why: "the\nrule"}
+	c := corpus.Case{System: "event", ID: id, Spec: []string{"EB-01"}, Why: "the\nrule"}
 	return runner.Outcome{Case: &c, Verdict: verdict}
 }
 
@@ -61,13 +61,11 @@ func TestCompare(t *testing.T) {
 		"dead go crash r":                    "",
 		"event/bad go FAIL see #1":           "",
 		"message/bad go fail r":              "its system is event, not message",
-		"evnet/bad go fail r":                "there is no such case",
 		"bad go fail r\nevent/bad go fail r": "is also on line 1",
 		"good go fail r":                     "passes now: remove this line",
 		"dead go fail r":                     "its verdict is now crash",
 		"bad go timeout r":                   "its verdict is now fail",
 		"null go fail r":                     "its verdict is now not applicable",
-		"misspelt go fail r":                 "there is no such case",
 		"bad pyhton fail r":                  "there is no such surface",
 		"unselected go fail r":               "",
 		"bad python fail r":                  "",
@@ -85,7 +83,6 @@ func TestCompare(t *testing.T) {
 		"*d go fail r":                   "is wrong for 2 of its cases; for example, the verdict of dead is crash",
 		"g* go fail r":                   "is wrong for 1 of its cases; for example, the verdict of good is pass",
 		"* go flaky r\nb* go fail r":     "all its cases are on other lines, such as line 1, and the first pattern wins",
-		"message/b* go fail r":           "there is no such case",
 		"b* pyhton fail r":               "there is no such surface",
 	} {
 		stale := runner.Compare(parseKnown(t, text), outcomes(), allCases(), allSurfaces)
@@ -96,6 +93,16 @@ func TestCompare(t *testing.T) {
 		require.Len(t, stale, 1, text)
 		assert.Equal(t, why, stale[0].Why, text)
 		assert.Contains(t, stale[0].String(), stale[0].Known.Case)
+	}
+}
+
+func TestOrphans(t *testing.T) {
+	for _, text := range []string{"misspelt go fail r", "evnet/bad go fail r", "message/b* go fail r"} {
+		list := parseKnown(t, "dead go crash r\nb* go fail r\n"+text)
+		assert.Empty(t, runner.Compare(list, outcomes(), allCases(), allSurfaces), text)
+		orphans := runner.Orphans(list, allCases())
+		require.Len(t, orphans, 1, text)
+		assert.Equal(t, 3, orphans[0].Known.Line, text)
 	}
 }
 
@@ -115,6 +122,7 @@ func TestExit_KnownFailures(t *testing.T) {
 		return runner.Exit(reports, runner.Compare(parseKnown(t, text), reports, allCases(), allSurfaces))
 	}
 	assert.Equal(t, runner.ExitFailed, exit("", "bad", "good"))
+	assert.Equal(t, runner.ExitFailed, exit("badd go fail r", "bad", "good"), "a misspelt id hides nothing")
 	assert.Equal(t, runner.ExitOK, exit("bad go fail r", "bad", "good"))
 	assert.Equal(t, runner.ExitOK, exit("* go flaky r", "bad", "dead", "good"))
 	assert.Equal(t, runner.ExitFailed, exit("b* go flaky r\n* python flaky r", "bad", "dead"))

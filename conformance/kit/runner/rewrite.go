@@ -26,7 +26,7 @@ func RewriteKnown(text string, reports []Report, cases []corpus.Case) (string, e
 	var list []Known
 	for _, r := range reports {
 		ofSurface := slices.DeleteFunc(slices.Clone(old), func(k Known) bool { return k.Surface != r.Surface })
-		list = append(list, mend(withoutRetired(ofSurface, cases), r, cases, len(lines))...)
+		list = append(list, mend(ofSurface, r, cases, len(lines))...)
 	}
 	var b strings.Builder
 	for i, line := range lines {
@@ -74,7 +74,6 @@ func mend(old []Known, r Report, cases []corpus.Case, end int) []Known {
 			}
 		}
 		stale := Compare(list, []Report{r}, cases, []string{r.Surface})
-		stale = slices.DeleteFunc(stale, func(s Stale) bool { return s.Why == noSuchCase })
 		if len(stale) == 0 {
 			return list
 		}

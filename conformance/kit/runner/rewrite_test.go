@@ -29,13 +29,10 @@ func TestRewriteKnown(t *testing.T) {
 		"message/bad go fail r\n":          "bad go fail r\n" + others,
 		"bad go fail r\nbad go crash s\n":  "bad go fail r\n" + others,
 		"racy go fail r\n":                 "racy go flaky r\n" + bad + dead,
-		"bad-copy go fail r\n":             "bad go fail r\n" + others,
 		"* go flaky r\n":                   "* go flaky r\n",
 		"*ad go fail r\n# last\n":          "*ad go fail r\ndead go crash r\n# last\n" + racy,
 		"*d go fail r\n# last\n":           "dead go crash r\nbad go fail r\n# last\n" + racy,
 		"*d go fail r\ng* go fail s\n":     "dead go crash r\nbad go fail r\n" + racy,
-
-		"ack-by-a-member-without-partitions-is-false go fail retired\n": all,
 	} {
 		text, err := runner.RewriteKnown(old, findings, allCases())
 		require.NoError(t, err)

@@ -181,9 +181,7 @@ func (s *Session) waited(outcomes []Outcome) (sum time.Duration) {
 
 // knows reports whether the case is in the list of known failures of the surface.
 func (o Options) knows(c *corpus.Case, surface string) bool {
-	return slices.ContainsFunc(o.Known, func(k Known) bool {
-		return k.Surface == surface && (k.matches(c) || slices.Contains(c.Aliases, k.Case))
-	})
+	return slices.ContainsFunc(o.Known, func(k Known) bool { return k.Surface == surface && k.matches(c) })
 }
 
 // Request returns the request for a sequential case.

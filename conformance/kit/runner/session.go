@@ -60,20 +60,8 @@ func (s *Session) start(ctx context.Context) {
 		return
 	}
 	s.adapter = a
-	s.readHello()
-}
-
-// readHello adds the features that the hello need not name, and checks the result.
-func (s *Session) readHello() {
-	hello := s.adapter.Hello()
-	hello.ShortForm = hello.ShortForm || s.Report.Hello.ShortForm // only the first adapter is probed
-	unnamed := hello.Implied()
-	if s.surface.Own != nil {
-		hello.ShortForm, unnamed = false, nil
-	}
-	hello.Features = slices.Concat(hello.Features, slices.DeleteFunc(slices.Clone(unnamed), hello.Has))
-	s.Report.Hello = hello
-	if err := s.surface.check(hello); err != nil {
+	s.Report.Hello = a.Hello()
+	if err := s.surface.check(s.Report.Hello); err != nil {
 		s.broke(err)
 	}
 }
@@ -88,8 +76,6 @@ func (s *Session) probe(ctx context.Context) {
 		s.broke(err)
 	case err != nil:
 		s.adapter = nil
-	default:
-		s.readHello()
 	}
 }
 
@@ -174,9 +160,6 @@ func (s *Session) judgeSteps(ctx context.Context, o *Outcome) {
 	s.timeouts = 0
 	o.Verdict, o.Detail = Pass, ""
 	c := o.Case
-	if s.Report.Hello.ShortForm {
-		c = c.InShortForm()
-	}
 	natives := s.surface.errors(s.Report.Hello)
 	if o.Divergence = JudgeIn(s.surface.Profiles, c, response, natives); o.Divergence == nil {
 		return

@@ -16,27 +16,29 @@ func IsSet(value any) bool {
 }
 
 // MayBeSet reports whether an expected result may have [Set] for a field of this type.
-func MayBeSet(t Type) bool {
-	if later, is := t.(Later); is {
-		t = later.Of
-	}
-	return t == Time || t == String
+func MayBeSet(t Type) bool { return t == Time || t == String }
+
+// MayBePartial reports whether a case may leave out fields of this result, because it is about only a few of them. The
+// kit compares the fields that the case names. An adapter always returns all fields.
+func (s *Struct) MayBePartial() bool {
+	return s == TopicStatus || s == GroupStatus || s == PendingRecord
 }
 
 // HasSet reports whether an expected result has [Set] in some field.
 func (o Operation) HasSet(result any) (has bool) {
-	editFields(o.Returns, result, nil, func(f Param, fields, _ map[string]any) { has = has || IsSet(fields[f.Name]) })
+	editFields(o.Returns, result, nil, func(_ *Struct, f Param, fields, _ map[string]any) {
+		has = has || IsSet(fields[f.Name])
+	})
 	return has
 }
 
-// Comparable returns the result got in the form in which it must be equal to want. It lacks the later fields that want
-// lacks, and has [Set] where want has that and got has a value.
+// Comparable returns the result got in the form in which it must be equal to want. It lacks the fields that want leaves
+// out, and has [Set] where want has that and got has a value.
 func (o Operation) Comparable(got, want any) any {
-	return editFields(o.Returns, got, want, func(f Param, got, want map[string]any) {
-		_, isLater := f.Type.(Later)
+	return editFields(o.Returns, got, want, func(s *Struct, f Param, got, want map[string]any) {
 		wanted, isNamed := want[f.Name]
 		switch {
-		case isLater && !isNamed:
+		case s.MayBePartial() && want != nil && !isNamed:
 			delete(got, f.Name)
 		case IsSet(wanted) && hasValue(f.Type, got[f.Name]):
 			got[f.Name] = wanted
@@ -46,9 +48,6 @@ func (o Operation) Comparable(got, want any) any {
 
 // hasValue reports whether a field is a time other than 0, or a string that is not empty.
 func hasValue(t Type, value any) bool {
-	if later, is := t.(Later); is {
-		t = later.Of
-	}
 	switch v := value.(type) {
 	case int64:
 		return t == Time && v != 0
@@ -58,34 +57,13 @@ func hasValue(t Type, value any) bool {
 	return false
 }
 
-// ResultFor returns a result without the later fields that need other features than these.
-func (o Operation) ResultFor(features []string, result any) any {
-	return editFields(o.Returns, result, nil, func(f Param, fields, _ map[string]any) {
-		if later, is := f.Type.(Later); is && !slices.Contains(features, later.Feature) {
-			delete(fields, f.Name)
-		}
-	})
-}
-
-// ResultFeatures returns the features of the later fields that a result has. It may repeat them.
-func (o Operation) ResultFeatures(result any) (features []string) {
-	editFields(o.Returns, result, nil, func(f Param, fields, _ map[string]any) {
-		if later, is := f.Type.(Later); is && fields[f.Name] != nil {
-			features = append(features, later.Feature)
-		}
-	})
-	return features
-}
-
 // editFields returns a copy of a value, in which edit has seen each field of each struct. Beside the struct, edit gets
 // the struct at the same place in other, or nil. A value of the wrong type stays as it is.
-func editFields(t Type, value, other any, edit func(f Param, fields, others map[string]any)) any {
+func editFields(t Type, value, other any, edit func(s *Struct, f Param, fields, others map[string]any)) any {
 	switch t := t.(type) {
 	case Optional:
 		return editFields(t.Of, value, other, edit)
 	case Extra:
-		return editFields(t.Of, value, other, edit)
-	case Later:
 		return editFields(t.Of, value, other, edit)
 	case List:
 		items, is := value.([]any)
@@ -113,26 +91,9 @@ func editFields(t Type, value, other any, edit func(f Param, fields, others map[
 			if inner, has := fields[f.Name]; has {
 				fields[f.Name] = editFields(f.Type, inner, others[f.Name], edit)
 			}
-			edit(f, fields, others)
+			edit(t, f, fields, others)
 		}
 		return fields
 	}
 	return value
-}
-
-// laterFeatures returns the features of the later fields in a type. It may repeat them.
-func laterFeatures(t Type) (features []string) {
-	switch t := t.(type) {
-	case Later:
-		return append(laterFeatures(t.Of), t.Feature)
-	case Optional:
-		return laterFeatures(t.Of)
-	case List:
-		return laterFeatures(t.Of)
-	case *Struct:
-		for _, f := range t.Fields {
-			features = append(features, laterFeatures(f.Type)...)
-		}
-	}
-	return features
 }

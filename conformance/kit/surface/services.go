@@ -20,26 +20,11 @@ const (
 	At           = "at"            // the event broker's constructor has the options at and create
 	CreateWith   = "create_with"   // the operation create_with exists
 	RetryFor     = "retry_for"     // serve and consume have the option retry_for
-	NoLimit      = "no_limit"      // serve and consume take max_attempts 0 for no limit
 	Run          = "run"           // the operation run exists
 	Problems     = "problems"      // the operation problems exists
-	WorkerLog    = "worker_log"    // services and loops log the [WorkerEntries]
+	WorkerLog    = "worker_log"    // services and loops log the [WorkerEntries], and retries with a reason
 	PubSubLog    = "pubsub_log"    // pubsub logs [HandlerFailed]
 	GivenUpLog   = "given_up_log"  // the event broker and pubsub log [GivenUp]
-
-	// SafeStops says that a stop ends a handler's wait for room (SV-35), and that a record which keeps ending its
-	// worker is named (CL-18).
-	SafeStops = "safe_stops"
-	// RetryLog says that a retry with a reason logs [HandlerFailed] (SV-37).
-	RetryLog = "retry_log"
-	// ExtraAttempts says that a record whose handlers hang gets some later attempts (SV-29).
-	ExtraAttempts = "extra_attempts"
-	// UnjoinedWarning says that the warning of [CloseWarning] also counts the groups that never had a member (SV-13).
-	UnjoinedWarning = "unjoined_warning"
-	// ReturnLog says that the log names a record that the workers of one process keep giving back (SV-39).
-	ReturnLog = "return_log"
-	// LateAttempts says that the [ExtraAttempts] go on after attempt 64 (SV-29).
-	LateAttempts = "late_attempts"
 
 	// PubSubThreads says that pubsub has a dispatcher with threads, and that the adapter has its gates. Unlike the
 	// features above, it belongs to the core.
@@ -54,9 +39,8 @@ const FirstFile = "first"
 
 // UnmodelledFeatures lists these features.
 var UnmodelledFeatures = []string{
-	Services, CloseWarning, Cancellation, Batches, WholeRecords, Prefetch, File, SyncSends, NoLimit, SafeStops,
-	At, CreateWith, RetryFor, Run, Problems, WorkerLog, PubSubLog, GivenUpLog, PubSubThreads, RetryLog,
-	ExtraAttempts, UnjoinedWarning, ReturnLog, LateAttempts, Results,
+	Services, CloseWarning, Cancellation, Batches, WholeRecords, Prefetch, File, SyncSends,
+	At, CreateWith, RetryFor, Run, Problems, WorkerLog, PubSubLog, GivenUpLog, PubSubThreads, Results,
 }
 
 // unmodelledOptions is [optionFeatures] for the options that the reference model lacks.
@@ -101,8 +85,8 @@ const HandlerFailed = "handler failed"
 // GivenUp is the message of the log entry that needs [GivenUpLog]. The kit compares it like the [WorkerEntries].
 const GivenUp = "unhandled records were given up"
 
-// UnjudgedEntries are the beginnings of the log entries that depend on the home or on the adapter's threads, or that
-// cases of a release could meet without expecting them.
+// UnjudgedEntries are the beginnings of the log entries that depend on the home, or on the adapter's threads and
+// connections.
 var UnjudgedEntries = []string{
 	"created a new file", "run gets no signals", "this process serves from two", "a record is settled too late",
 }

@@ -1,12 +1,5 @@
 package surface
 
-// Features of [Later] fields.
-const (
-	InspectMore   = "inspect_more"
-	PendingReason = "pending_reason"
-	UsedBytes     = "used_bytes" // also the problem nearly_full
-)
-
 // Structs and tuples, with their fields in the order that cases use.
 var (
 	Record = &Struct{"record", []Param{
@@ -40,12 +33,11 @@ var (
 	}}
 	Header = &Tuple{"header", []Param{{"name", String}, {"value", Text}}}
 
-	// SendOptions without a time need [SendDefaults].
 	SendOptions = &Options{"send options", []Param{
 		{"time", Time}, {"key", Text}, {"headers", List{Header}}, {"partition", Int32}, {"timeout", Time}, {Delay, Time}, {NotBefore, Time},
 		{ID, String}, {Latest, Bool},
 	}}
-	// ProducerRecord is a record of send_many. It always has a payload. Without a time, it needs [SendDefaults].
+	// ProducerRecord is a record of send_many. It always has a payload.
 	ProducerRecord = &Options{"producer record", []Param{
 		payload, {"time", Time}, {"key", Text}, {"headers", List{Header}}, {"partition", Int32},
 		{ID, String}, {Delay, Time}, {NotBefore, Time}, {Latest, Bool},
@@ -79,34 +71,20 @@ var (
 	TopicStatus = &Struct{"topic status", []Param{
 		{"partitions", Int32}, {"capacity", Int32}, {"full", Int32}, {"retained", Int64}, {"sent", Int64},
 		{"delayed", Int64}, {"next_due", Time}, {"groups", List{GroupStatus}},
-		{"blocked", Later{Blocked, InspectMore, "The partitions that refuse records below their capacity."}},
-		{"ids", Later{Int64, InspectMore, "The number of ids whose window is not over."}},
-		{"id_window", Later{Time, InspectMore, "For how many milliseconds the topic remembers an id."}},
-		{"history", Later{TopicHistory, InspectMore, "The result of history."}},
-		{"history_cut_at", Later{Time, InspectMore, "When the history has last dropped records early, or 0."}},
-		{"used_bytes", Later{Int64, UsedBytes, "What the topic counts for max_bytes, or 0 without that option."}},
-		{"broker_max_bytes", Later{Int64, UsedBytes, "The broker's max_bytes, or 0."}},
+		{"blocked", Blocked}, {"ids", Int64}, {"id_window", Time}, {"history", TopicHistory}, {"history_cut_at", Time},
+		{"used_bytes", Int64}, {"broker_max_bytes", Int64},
 	}}
 	Blocked     = &Struct{"blocked", []Param{{"by_bytes", Int32}, {"by_batch", Int32}, {"for_delays", Int32}}}
 	GroupStatus = &Struct{"group status", []Param{
 		{"name", Identifier}, {"order", String}, {"members", List{Identifier}},
 		{"lag", Int64}, {"in_flight", Int64}, {"retrying", Int64}, {"dead_letters", Int64}, {"oldest", Time}, {"since", Time},
 		{"acknowledged", Int64}, {"failed", Int64}, {"reason", String}, {"failed_at", Time},
-		{"damaged", Later{Int32, InspectMore, "The number of partitions in which a damaged block holds up the group."}},
-		{"redeliveries", Later{Int64, InspectMore, "The part of lag that is dead letters."}},
-		{"waiting_since", Later{
-			Time, InspectMore, "Like oldest, but a record that was delayed counts from when it was due.",
-		}},
-		{"paused_since", Later{Time, InspectMore, "When the group was paused, or 0."}},
-		{"replaying", Later{Bool, InspectMore, "Whether the group has yet to settle records from the history."}},
-		{"full_windows", Later{
-			Int32, InspectMore, "The number of partitions in which a full window holds up records.",
-		}},
+		{"damaged", Int32}, {"redeliveries", Int64}, {"waiting_since", Time}, {"paused_since", Time},
+		{"replaying", Bool}, {"full_windows", Int32},
 	}}
 	// PendingRecord is a record that is in flight or has failed. Its member is "" if it is not in flight.
 	PendingRecord = &Struct{"pending record", []Param{
-		{"record", ConsumerRecord}, {"member", String}, {"since", Time}, {"rests_until", Time},
-		{"reason", Later{String, PendingReason, "Why the record has last failed, or an empty string."}},
+		{"record", ConsumerRecord}, {"member", String}, {"since", Time}, {"rests_until", Time}, {"reason", String},
 	}}
 	// DelayedRecord is a record that is not in the log yet.
 	DelayedRecord = &Struct{"delayed record", []Param{{"record", ConsumerRecord}, {"due", Time}, {"sequence", Int64}}}

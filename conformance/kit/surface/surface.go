@@ -69,13 +69,6 @@ func (o *Options) Features(given map[string]any) (features []string) {
 			features = append(features, option.Name)
 		}
 	}
-	if o == ProducerRecord && len(features) > 0 {
-		features = append(features, BatchOptions)
-	}
-	lacksTime := (o == SendOptions || o == ProducerRecord) && given["time"] == nil
-	if given != nil && (lacksTime || (MayBeEmpty(o) && len(given) == 0)) {
-		features = append(features, SendDefaults)
-	}
 	return features
 }
 
@@ -145,15 +138,12 @@ const (
 	Binary       = "binary"        // the option binary exists
 	KafkaLimits  = "kafka_limits"  // the option kafka_limits exists
 	MaxBytes     = "max_bytes"     // the option max_bytes exists
-	BlockTimeout = "block_timeout" // the option block_timeout exists
 	Order        = "order"         // the option and the argument order exist
 	Delay        = "delay"         // the option delay exists
 	NotBefore    = "not_before"    // the option not_before exists
 	Details      = "details"       // the operation details exists
 	ID           = "id"            // the option id exists
 	Latest       = "latest"        // the option latest exists
-	BatchOptions = "batch_options" // a record of send_many has send's options for ids and delays
-	SendDefaults = "send_defaults" // a record may lack its time, and send and send_many may have no option
 	Cancel       = "cancel"        // the operation cancel exists
 	SetIDWindow  = "set_id_window" // the operation set_id_window exists
 )
@@ -175,29 +165,6 @@ const (
 	Forget          = "forget"
 	CancelKeepingID = "cancel_keeping_id"
 	EndDelay        = "end_delay" // also of end_delays
-)
-
-// Features of rules. Without one, the same operations have other results. So the calls of a case do not show that it
-// needs the feature.
-const (
-	// SafeReplay says that the broker has arrivals, unsettled records and replays (EX-47, EX-49, EX-50), and that wait
-	// returns when stop has given up (SV-10).
-	SafeReplay = "safe_replay"
-	// RestingFronts says that heads in a back-off do not count for the 1,024 heads of a window (EX-23).
-	RestingFronts = "resting_fronts"
-	// KeyProgress says that a failing record holds up only its key (EX-23, EX-24, SV-27 through SV-29).
-	KeyProgress = "key_progress"
-	// RetainByTime says that a history needs no max_bytes if the broker has that option (EX-46).
-	RetainByTime = "retain_by_time"
-	// PastStarts says that a start in the future is an invalid argument (EX-47).
-	PastStarts = "past_starts"
-	// RedeliveredIDs says that a dead letter keeps its id while it is offered again (EX-36).
-	RedeliveredIDs = "redelivered_ids"
-	// SteadyFind says that neither a late group nor an outdated dead letter decides the state of find (EX-55).
-	SteadyFind = "steady_find"
-	// LongRepairs says that redeliver and discard take more than 65,536 numbers (EX-08), and that a waiting duplicate
-	// gets the lowest position of all that one redeliver brings back (EX-36).
-	LongRepairs = "long_repairs"
 )
 
 // Features of the operations for watching. Each has the name of its operation.
@@ -222,17 +189,12 @@ const Threads = "threads"
 // Features lists the features of languages and then the features of operations.
 var Features = slices.Concat([]string{NullStrings, LongIntegers, WideIntegers, RawBytes}, OperationFeatures, UnmodelledFeatures)
 
-// OperationFeatures lists the features of modelled operations and their results. The project's own
-// surfaces have all of them, and their adapters must name them. Some options are features, too.
-var OperationFeatures = slices.Concat(
-	operationFeatures(), optionFeatures,
-	[]string{BatchOptions, SafeReplay, RestingFronts, RetainByTime, RedeliveredIDs, KeyProgress, PastStarts},
-	[]string{SteadyFind, LongRepairs, SendDefaults},
-)
+// OperationFeatures lists the features of modelled operations. The project's own surfaces have all of them, and their
+// adapters must name them. Some options are features, too.
+var OperationFeatures = slices.Concat(operationFeatures(), optionFeatures)
 
-// optionFeatures lists the options that need the feature of the same name. A new option must be
-// in this list, because released adapters do not know it.
-var optionFeatures = []string{Binary, KafkaLimits, MaxBytes, BlockTimeout, Order, Delay, NotBefore, ID, Latest}
+// optionFeatures lists the options that a broker may lack. Each needs the feature of the same name.
+var optionFeatures = []string{Binary, KafkaLimits, MaxBytes, Order, Delay, NotBefore, ID, Latest}
 
 // IsFeature reports whether a surface needs the feature of the same name for this option or [Extra] argument.
 func (p Param) IsFeature() bool {
@@ -242,10 +204,8 @@ func (p Param) IsFeature() bool {
 func operationFeatures() (features []string) {
 	for _, s := range Systems {
 		for _, o := range s.Operations {
-			for _, feature := range append([]string{o.Feature}, laterFeatures(o.Returns)...) {
-				if feature != "" && !slices.Contains(features, feature) {
-					features = append(features, feature)
-				}
+			if o.Feature != "" && !slices.Contains(features, o.Feature) {
+				features = append(features, o.Feature)
 			}
 		}
 	}
@@ -468,7 +428,7 @@ var Systems = []System{
 	{
 		Name:    "pubsub",
 		Clause:  "PS-16",
-		Options: []Param{{"dispatcher", Dispatcher}, {"workers", Int32}, {"max_attempts", Int32}, maxPayload, {BlockTimeout, Time}, binary, kafkaLimits},
+		Options: []Param{{"dispatcher", Dispatcher}, {"workers", Int32}, {"max_attempts", Int32}, maxPayload, {"block_timeout", Time}, binary, kafkaLimits},
 		Operations: []Operation{
 			{Name: "create_topic", Clause: "PS-01", Params: []Param{topic}, Returns: Bool, Options: []Param{{"retain", Int32}}},
 			{Name: "subscribe", Clause: "PS-02", Weight: 5, Params: []Param{topic, name, {"rules", List{Rule}}}, Returns: Null,

@@ -1,7 +1,7 @@
 package surface
 
 // A Type is the type of an argument or a result: a [Scalar], [*Choice], [List],
-// [Map], [Optional], [Extra], [Later], [*Tuple], [*Struct], [*Options] or [Call]. Types can be
+// [Map], [Optional], [Extra], [*Tuple], [*Struct], [*Options] or [Call]. Types can be
 // compared with ==.
 type Type interface {
 	String() string
@@ -54,21 +54,13 @@ type Optional struct{ Of Type }
 // An Extra is the type of a field of a struct, or of a last argument, that is left out if it has no value.
 type Extra struct{ Of Type }
 
-// A Later is the type of a field that a result has gained after its release. Only an implementation with the feature
-// must return the field, and the kit compares it only if the expected result has it.
-type Later struct {
-	Of      Type
-	Feature string
-	Doc     string // a sentence for the schema of the cases
-}
-
 // A Tuple is written as a list of exactly these elements.
 type Tuple struct {
 	Name   string
 	Fields []Param
 }
 
-// A Struct is written as a map with exactly these keys.
+// A Struct is written as a map with exactly these keys, but see [Struct.MayBePartial].
 type Struct struct {
 	Name   string
 	Fields []Param
@@ -90,7 +82,6 @@ func (l List) String() string     { return "list of " + l.Of.String() }
 func (m Map) String() string      { return "map of " + m.Of.String() }
 func (o Optional) String() string { return o.Of.String() + " or null" }
 func (e Extra) String() string    { return e.Of.String() }
-func (l Later) String() string    { return l.Of.String() }
 func (t *Tuple) String() string   { return t.Name }
 func (s *Struct) String() string  { return s.Name }
 func (o *Options) String() string { return o.Name }
@@ -102,7 +93,6 @@ func (List) isType()     {}
 func (Map) isType()      {}
 func (Optional) isType() {}
 func (Extra) isType()    {}
-func (Later) isType()    {}
 func (*Tuple) isType()   {}
 func (*Struct) isType()  {}
 func (*Options) isType() {}

@@ -81,9 +81,8 @@ func UpTo(marks ...int) Keep {
 // OfCase returns the timeline of a case. The threads of a concurrent case take turns. A case that is
 // not modelled has only its steps, without states and tracks.
 func OfCase(c *corpus.Case, keep Keep) Timeline {
-	// The long form adds the offsets and attempts that a case may omit. Otherwise the model would seem to contradict
-	// the case.
-	if long, ok := c.InLongForm(); ok {
+	// Without the attempts that a case may omit, the model would seem to contradict the case.
+	if long, ok := c.WithAttempts(); ok {
 		c = long
 	}
 	r := newRecorder(c, keep)

@@ -83,9 +83,6 @@ func ShortLists(most int) (all []ListFault) {
 				if strings.Contains(at.path, "attributes") {
 					fault.features = append(fault.features, "send")
 				}
-				if strings.HasPrefix(at.path, "result.history") {
-					fault.features = append(fault.features, surface.InspectMore)
-				}
 				fault.features = append(fault.features, toFill[op.Name]...)
 				all = append(all, fault)
 			}

@@ -49,8 +49,6 @@ func (p part) withInner() []part {
 		return append([]part{p}, part{p.path, t.Of, false, p.change}.withInner()...)
 	case surface.Extra:
 		return part{p.path, t.Of, true, p.change}.withInner()
-	case surface.Later:
-		return part{p.path, t.Of, false, p.change}.withInner()
 	case surface.List:
 		fields = []surface.Param{{Name: each, Type: t.Of}}
 	case surface.Map:

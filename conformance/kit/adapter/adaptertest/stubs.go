@@ -31,13 +31,12 @@ func jsonList(names []string) string { return strings.ReplaceAll(fmt.Sprintf("%q
 // recording is a hello without "serial".
 var recording = strings.Replace(Hello, `"serial":true,`, "", 1)
 
-var (
-	released = strings.Replace(Hello, `,"block_timeout"`, "", 1)
-	received = regexp.MustCompile(`\[\d+,("[^"]*"),\d+\]`)
-)
+var received = regexp.MustCompile(`\[(\d+),("[^"]*"),\d+\]`)
 
-// shortForm answers calls_of with the payloads only.
-func shortForm(r request) string { return received.ReplaceAllString(faithful(r), "$1") }
+// callsAs answers each item of calls_of in another form, in which $1 is the offset and $2 the payload.
+func callsAs(form string) func(request) string {
+	return func(r request) string { return received.ReplaceAllString(faithful(r), form) }
+}
 
 // remake answers as if each list of calls had a new broker.
 func remake(r request) string { return strings.ReplaceAll(timed("[1,1]")(r), "false", "true") }
@@ -56,10 +55,12 @@ var stubs = map[string]stub{
 	// This has a byte order mark, the line ends of Windows, and blank lines.
 	"untidy": {hello: "\uFEFF" + Hello, answer: func(r request) string { return "\r\n" + strings.ReplaceAll(faithful(r), "\n", "\r\n \r\n") }},
 
-	// These do not name block_timeout, like the released adapters.
-	"long-form":  {hello: released, answer: faithful},
-	"short-form": {hello: released, answer: shortForm},
-	"no-form":    {hello: released, answer: func(r request) string { return received.ReplaceAllString(faithful(r), "garbage") }},
+	// These return only a part of calls_of.
+	"no-attempts": {hello: Hello, answer: callsAs("[$1,$2]")},
+	"payloads":    {hello: Hello, answer: callsAs("$2")},
+
+	// This lacks a feature.
+	"no-redeliver": {hello: strings.Replace(Hello, `,"redeliver"`, "", 1), answer: faithful},
 
 	// These have no broker.
 	"true":   {hello: Hello, answer: all(isTrue)},
@@ -120,7 +121,7 @@ var stubs = map[string]stub{
 	"protocol-2":  {hello: `{"hello":{"protocol":2,"surface":"stub"}}` + "\n"},
 	"no-errors":   {hello: `{"hello":{"protocol":1,"surface":"stub","systems":["event"]}}` + "\n"},
 	"misspelt":    {hello: `{"hello":{"protocol":1,"surface":"stub","systems":["events"],"errors":{"invalid_argument":"E"}}}` + "\n"},
-	"old-feature": {hello: `{"hello":{"protocol":1,"surface":"stub","systems":["event"],"features":["null_string"],"errors":{"invalid_argument":"E"}}}` + "\n"},
+	"bad-feature": {hello: `{"hello":{"protocol":1,"surface":"stub","systems":["event"],"features":["null_string","batch","safe_replay"],"errors":{"invalid_argument":"E"}}}` + "\n"},
 	"one-error":   {hello: strings.Replace(Hello, "StubTimeout", Error, 1)},
 	"own-go":      {hello: own(ownSystems, ownFeatures, "broker.ErrInvalidArgument"), answer: all(isTrue)},
 	"own-systems": {hello: own([]string{"message"}, ownFeatures, "broker.ErrInvalidArgument"), answer: all(isTrue)},

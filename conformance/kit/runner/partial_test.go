@@ -8,7 +8,6 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/kit/adapter"
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/eventbroker/eventbroker/conformance/kit/runner"
-	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 	"github.com/eventbroker/eventbroker/conformance/kit/wire"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -28,12 +27,12 @@ func pendingCase(fields string) (*corpus.Case, error) {
 	return &cases[0], nil
 }
 
-func TestJudge_LaterFieldsAndValuesThatAreSet(t *testing.T) {
+func TestJudge_OmittedFieldsAndValuesThatAreSet(t *testing.T) {
 	for _, tc := range []struct {
 		want, got string
 		passes    bool
 	}{
-		{`rests_until: 0`, `"rests_until": 0`, true},
+		{`reason: x`, `"rests_until": 5, "reason": "x"`, true},
 		{`rests_until: 0`, `"rests_until": 0, "reason": "x"`, true},
 		{`rests_until: 0`, `"rests_until": 0, "unknown": "x"`, false},
 		{`rests_until: 0, reason: x`, `"rests_until": 0, "reason": "x"`, true},
@@ -56,21 +55,8 @@ func TestJudge_LaterFieldsAndValuesThatAreSet(t *testing.T) {
 	}
 }
 
-func TestJudge_ALaterFieldNeedsItsFeature(t *testing.T) {
-	for fields, needs := range map[string][]string{
-		`rests_until: 0`:             {surface.Pending},
-		`rests_until: 0, reason: ""`: {surface.Pending, surface.PendingReason},
-	} {
-		c, err := pendingCase(fields)
-		require.NoError(t, err)
-		assert.Equal(t, needs, c.Needs)
-
-		op, _ := surface.FindOperation("event", "pending")
-		result := c.Steps[0].Returns
-		assert.ElementsMatch(t, needs[1:], op.ResultFeatures(op.ResultFor(needs, result)))
-		assert.Empty(t, op.ResultFeatures(op.ResultFor(needs[:1], result)))
-	}
-	for _, wrong := range []string{`reason: x`, `rests_until: {set: false}`, `rests_until: {set: "true"}`} {
+func TestReadFile_RefusesAWrongSet(t *testing.T) {
+	for _, wrong := range []string{`rests_until: {set: false}`, `rests_until: {set: "true"}`} {
 		_, err := pendingCase(wrong)
 		assert.Error(t, err, wrong)
 	}

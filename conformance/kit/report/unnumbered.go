@@ -8,10 +8,10 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/kit/runner"
 )
 
-// OldFields are the fields of a result that programs for unnumbered reports read.
-type OldFields struct {
-	Spec   []string `json:"spec,omitempty" jsonschema:"Deprecated: the same as spec of the case."`
-	Detail string   `json:"detail,omitempty" jsonschema:"Deprecated: why the case did not pass, unless a step had a wrong result. Use sentence."`
+// An unnumberedResult has the fields that only the results of an unnumbered report have.
+type unnumberedResult struct {
+	Spec   []string
+	Detail string // why the case did not pass, unless a step had a wrong result
 }
 
 // isUnnumbered reports whether the data is a report from before the field "format". Such a
@@ -22,29 +22,39 @@ func isUnnumbered(data []byte) bool {
 	return fields["format"] == nil && fields["cases"] == nil && fields["exit"] != nil && fields["summary"] != nil
 }
 
-// complete adds what an unnumbered report lacks, as far as its results tell.
-func (d *Document) complete() {
+// completeUnnumbered adds what the document lacks that was read from this data, as far as its results tell.
+func (d *Document) completeUnnumbered(data []byte) error {
+	var stored struct {
+		Surfaces []struct{ Cases []unnumberedResult }
+	}
+	if err := json.Unmarshal(data, &stored); err != nil {
+		return err
+	}
 	d.Format, d.Version = format, "0.1.0"
 	seen := map[Name]bool{}
-	for _, r := range d.results() {
-		if !seen[r.Name] {
-			d.Cases = append(d.Cases, Case{Name: r.Name, Spec: r.Spec})
-		}
-		seen[r.Name] = true
-		r.Sentence = oldSentence(r)
-		if !r.Verdict.Failed() {
-			r.Known = "" // the entry is stale
+	for i, s := range d.Surfaces {
+		for j := range s.Cases {
+			r, old := &s.Cases[j], stored.Surfaces[i].Cases[j]
+			if !seen[r.Name] {
+				d.Cases = append(d.Cases, Case{Name: r.Name, Spec: old.Spec})
+			}
+			seen[r.Name] = true
+			r.Sentence = old.sentence(r)
+			if !r.Verdict.Failed() {
+				r.Known = "" // the entry is stale
+			}
 		}
 	}
 	d.Clauses = clausesOf(d.Cases, nil)
+	return nil
 }
 
-func oldSentence(r *Result) string {
+func (u unnumberedResult) sentence(r *Result) string {
 	switch {
 	case r.Verdict == runner.Pass:
 		return ""
 	case r.Step == nil:
-		return capital(textfile.Printable(r.Detail)) + "."
+		return capital(textfile.Printable(u.Detail)) + "."
 	}
 	step := "The constructor"
 	if *r.Step > 0 {

@@ -1,27 +1,12 @@
 package report_test
 
 import (
-	"encoding/json"
 	"testing"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/report"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
-
-func TestJSON_HasTheFieldsOfUnnumberedReports(t *testing.T) {
-	d := document(verdicts("c"))
-	var got struct {
-		Stale    json.RawMessage
-		Surfaces []struct{ Cases []map[string]any }
-	}
-	require.NoError(t, json.Unmarshal([]byte(written(t, d.JSON)), &got))
-	assert.JSONEq(t, "[]", string(got.Stale))
-	result := got.Surfaces[0].Cases[0]
-	assert.Equal(t, []any{d.Cases[0].Spec[0]}, result["spec"])
-	assert.Equal(t, "detail", result["detail"])
-	assert.Contains(t, result, "microseconds")
-}
 
 func TestRead_UnnumberedReport(t *testing.T) {
 	d, err := report.Read([]byte(`{"exit": 1, "summary": "FAILED", "stale": [], "surfaces": [{"name": "mine", "cases": [
