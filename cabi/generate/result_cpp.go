@@ -20,7 +20,9 @@ const cppHead = "// " + resultsNote + `
 #include <vector>
 
 namespace eventbroker {
+inline namespace EVENTBROKER_RELEASE {
 %s
+} // namespace EVENTBROKER_RELEASE
 } // namespace eventbroker
 `
 
@@ -120,18 +122,13 @@ func cppResult(r result) string {
 	if slices.ContainsFunc(r.fields, func(f field) bool { return f.kind == timeKind }) {
 		doc += " Each time is an optional time point of std::chrono::system_clock."
 	}
-	// A program may compare a result with a value that it has built from the fields that it knows.
-	compared, later := r.split()
-	if later != nil {
-		doc += " == ignores the fields after " + snakeCase(compared[len(compared)-1].name) + "."
-	}
 	members := eachField(r.fields, "\n", func(f field) string {
 		s := cppSpelling(f)
 		doc := commentLines("    /// ", 120, f.comment("", s.zero, "- %s: %s")...)
 		initializer := cmp.Or(cppInitializers[s.typeName], "{}")
 		return fmt.Sprintf("%s    %s %s%s;\n", doc, s.typeName, snakeCase(f.name), initializer)
 	})
-	equal := eachField(compared, " &&\n           ", func(f field) string {
+	equal := eachField(r.fields, " &&\n           ", func(f field) string {
 		return fmt.Sprintf("a.%s == b.%[1]s", snakeCase(f.name))
 	})
 	printed := eachField(r.fields, "", func(f field) string { return cppPrint(f, f.name == r.fields[0].name) })

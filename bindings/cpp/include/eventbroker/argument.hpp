@@ -13,6 +13,7 @@
 #include <utility>
 
 namespace eventbroker {
+inline namespace EVENTBROKER_RELEASE {
 
 /// A string argument. You can pass a literal, a const char *, a std::string or a std::string_view. A null
 /// const char * is an invalid argument, but a default std::string_view is the empty string. A const char * ends
@@ -70,7 +71,7 @@ class Integer {
 
 class Time;
 
-namespace EVENTBROKER_DETAIL {
+namespace detail {
 
 inline std::int64_t not_before_ms(const std::optional<Time> &not_before);
 
@@ -86,7 +87,7 @@ constexpr std::chrono::milliseconds saturate(Unit time) {
     return rough.count() < 0 ? -saturated : saturated;
 }
 
-} // namespace EVENTBROKER_DETAIL
+} // namespace detail
 
 /// A duration. You can pass whole milliseconds or any coarser unit; finer units and floating-point counts do not
 /// compile, so round them yourself. A value never overflows: if it is out of range, the call throws
@@ -116,13 +117,13 @@ class Time {
     [[nodiscard]] constexpr std::chrono::milliseconds since_1970() const noexcept { return since_1970_; }
 
   private:
-    friend std::int64_t EVENTBROKER_DETAIL::not_before_ms(const std::optional<Time> &not_before);
+    friend std::int64_t detail::not_before_ms(const std::optional<Time> &not_before);
 
     std::chrono::milliseconds since_1970_;
     bool is_cut_; ///< whether a time from 1970 on has lost a part of a millisecond
 };
 
-namespace EVENTBROKER_DETAIL {
+namespace detail {
 
 /// Returns the argument not_before_ms of the C interface.
 inline std::int64_t not_before_ms(const std::optional<Time> &not_before) {
@@ -168,8 +169,12 @@ inline std::int64_t check_timeout(std::optional<Duration> timeout) {
     return timeout ? check_time("timeout", *timeout).count() : -1;
 }
 
+/// Returns an eb_switch, or 0 if the option is omitted.
+constexpr std::int64_t to_switch(std::optional<bool> on) { return !on ? 0 : *on ? EB_ON : EB_OFF; }
+
 /// Returns the option sync of the C interface.
 constexpr std::int64_t to_sync(bool all, bool sends) { return all ? 1 : sends ? EB_SYNC_SENDS : EB_OFF; }
 
-} // namespace EVENTBROKER_DETAIL
+} // namespace detail
+} // namespace EVENTBROKER_RELEASE
 } // namespace eventbroker

@@ -22,15 +22,16 @@
 #include <vector>
 
 namespace eventbroker {
+inline namespace EVENTBROKER_RELEASE {
 
-namespace EVENTBROKER_DETAIL {
+namespace detail {
 class RecordBuffer;
 
-/// The encoded attributes, in the layout that eb_event_send describes.
+/// The encoded attributes, in the layout that eventbroker.h describes.
 struct AttributesFrame {
     std::string_view bytes;
 };
-} // namespace EVENTBROKER_DETAIL
+} // namespace detail
 
 /// A header of a record. A record may have several headers with the same name.
 struct Header {
@@ -131,12 +132,13 @@ inline std::ostream &operator<<(std::ostream &out, const Attributes &attributes)
     return (id.empty() ? out : out << ", id=" << detail::Printed{id}) << ")";
 }
 
-namespace EVENTBROKER_DETAIL {
+namespace detail {
 
 /// Ends the text of a record: adds its attributes, if it has any.
 inline std::ostream &print_end(std::ostream &out, const Attributes &attributes) {
     return (attributes.empty() ? out : out << ", " << attributes) << ")";
 }
 
-} // namespace EVENTBROKER_DETAIL
+} // namespace detail
+} // namespace EVENTBROKER_RELEASE
 } // namespace eventbroker

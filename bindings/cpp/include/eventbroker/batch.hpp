@@ -11,7 +11,9 @@
 #include <memory>
 #include <vector>
 
-namespace eventbroker::EVENTBROKER_DETAIL {
+namespace eventbroker {
+inline namespace EVENTBROKER_RELEASE {
+namespace detail {
 
 /// Returns how many elements of a batch need a copy: none if the library refuses it for its size.
 constexpr std::size_t count_to_copy(std::size_t size) { return size > EB_EVENT_MAX_BATCH ? 0 : size; }
@@ -93,4 +95,6 @@ std::vector<bool> ack_many(const std::vector<BrokerPosition> &positions, Ack ack
     return results;
 }
 
-} // namespace eventbroker::EVENTBROKER_DETAIL
+} // namespace detail
+} // namespace EVENTBROKER_RELEASE
+} // namespace eventbroker

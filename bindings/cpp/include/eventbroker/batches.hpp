@@ -21,8 +21,9 @@
 #include <vector>
 
 namespace eventbroker {
+inline namespace EVENTBROKER_RELEASE {
 
-namespace EVENTBROKER_DETAIL {
+namespace detail {
 class BatchBuffer;
 }
 
@@ -40,9 +41,7 @@ class Batch {
     void ack() const noexcept { finish(EB_EVENT_ACK, ""); }
 
     /// Does at once what an exception does: the attempt of all records that are not settled has failed.
-    void retry() const noexcept { finish(EB_EVENT_FAIL, ""); }
-
-    /// Does the same as retry(). If a record becomes a dead letter, EventBroker::failures returns it with the reason.
+    /// If a record becomes a dead letter, EventBroker::failures returns it with the reason.
     void retry_because(Text reason) const noexcept { finish(EB_EVENT_FAIL, reason); }
 
   private:
@@ -59,7 +58,7 @@ class Batch {
     std::vector<HeldRecord> records_;
 };
 
-namespace EVENTBROKER_DETAIL {
+namespace detail {
 
 /// Takes one batch at a time, for a loop or a worker. The member must outlive it.
 class BatchBuffer {
@@ -107,16 +106,16 @@ class BatchBuffer {
     Batch batch_;
 };
 
-} // namespace EVENTBROKER_DETAIL
+} // namespace detail
 
 /// The range that Records::batches returns. It keeps the member in its group, even if the Records are destroyed.
 class Batches {
   public:
-    EVENTBROKER_VERSIONED Batches(const Batches &) = default;
-    EVENTBROKER_VERSIONED Batches(Batches &&) = default;
-    EVENTBROKER_VERSIONED Batches &operator=(const Batches &) = default;
-    EVENTBROKER_VERSIONED Batches &operator=(Batches &&) = default;
-    EVENTBROKER_VERSIONED ~Batches() = default;
+    Batches(const Batches &) = default;
+    Batches(Batches &&) = default;
+    Batches &operator=(const Batches &) = default;
+    Batches &operator=(Batches &&) = default;
+    ~Batches() = default;
 
     struct End {};
 
@@ -125,13 +124,13 @@ class Batches {
       public:
         Iterator(const Iterator &) = delete;
         Iterator &operator=(const Iterator &) = delete;
-        EVENTBROKER_VERSIONED ~Iterator() { detail::leave_loop(member_->handle, buffer_.delivery(), exceptions_); }
+        ~Iterator() { detail::leave_loop(member_->handle, buffer_.delivery(), exceptions_); }
 
         const Batch &operator*() const noexcept { return buffer_.batch(); }
         const Batch *operator->() const noexcept { return &buffer_.batch(); }
 
         /// Acknowledges the batch and waits for the next one.
-        EVENTBROKER_VERSIONED Iterator &operator++() {
+        Iterator &operator++() {
             more_ = buffer_.next(timeout_);
             return *this;
         }
@@ -141,7 +140,7 @@ class Batches {
       private:
         friend Batches;
 
-        EVENTBROKER_VERSIONED explicit Iterator(const Batches &batches)
+        explicit Iterator(const Batches &batches)
             : member_(batches.member_), timeout_(batches.timeout_), buffer_(*member_, batches.size_, batches.wait_) {
             ++*this;
         }
@@ -154,7 +153,7 @@ class Batches {
     };
 
     /// Waits for the first batch.
-    EVENTBROKER_VERSIONED Iterator begin() { return Iterator(*this); }
+    Iterator begin() { return Iterator(*this); }
     [[nodiscard]] End end() const noexcept { return {}; }
 
   private:
@@ -168,4 +167,5 @@ class Batches {
     std::int64_t size_, wait_, timeout_; // times are in milliseconds
 };
 
+} // namespace EVENTBROKER_RELEASE
 } // namespace eventbroker

@@ -15,6 +15,7 @@
 #include <vector>
 
 namespace eventbroker {
+inline namespace EVENTBROKER_RELEASE {
 
 /// A record returned by Consumer::next, or a dead letter.
 struct ConsumerRecord {
@@ -92,7 +93,7 @@ struct Rebalance {
     std::vector<std::int32_t> assigned; ///< now belong to this member
 };
 
-namespace EVENTBROKER_DETAIL {
+namespace detail {
 
 /// Appends the partitions whose bits are set to the list, and returns it.
 inline std::vector<std::int32_t> partitions_of(std::uint64_t set, std::vector<std::int32_t> list = {}) {
@@ -124,5 +125,6 @@ inline std::vector<ConsumerRecord> read_records(Text topic, const eb_event_consu
     });
 }
 
-} // namespace EVENTBROKER_DETAIL
+} // namespace detail
+} // namespace EVENTBROKER_RELEASE
 } // namespace eventbroker

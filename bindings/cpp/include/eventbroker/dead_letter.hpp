@@ -9,6 +9,7 @@
 #include <string>
 
 namespace eventbroker {
+inline namespace EVENTBROKER_RELEASE {
 
 /// A message that failed in every attempt.
 struct DeadLetter {
@@ -33,4 +34,5 @@ inline std::ostream &operator<<(std::ostream &out, const DeadLetter &letter) {
                << ")";
 }
 
+} // namespace EVENTBROKER_RELEASE
 } // namespace eventbroker

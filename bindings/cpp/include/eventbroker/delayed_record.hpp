@@ -14,6 +14,7 @@
 #include <vector>
 
 namespace eventbroker {
+inline namespace EVENTBROKER_RELEASE {
 
 /// A record that is delayed, and not published yet. A later version may add fields.
 struct DelayedRecord : private detail::Extensible {
@@ -34,7 +35,7 @@ inline std::ostream &operator<<(std::ostream &out, const DelayedRecord &d) {
                << ")";
 }
 
-namespace EVENTBROKER_DETAIL {
+namespace detail {
 
 /// Returns the records in a buffer that eb_event_delayed has written.
 inline std::vector<DelayedRecord> read_delayed(Text topic, const eb_event_delayed_record *frame, std::int64_t count) {
@@ -47,5 +48,6 @@ inline std::vector<DelayedRecord> read_delayed(Text topic, const eb_event_delaye
     });
 }
 
-} // namespace EVENTBROKER_DETAIL
+} // namespace detail
+} // namespace EVENTBROKER_RELEASE
 } // namespace eventbroker

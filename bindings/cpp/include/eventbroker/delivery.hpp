@@ -13,7 +13,9 @@
 #include <string>
 #include <utility>
 
-namespace eventbroker::EVENTBROKER_DETAIL {
+namespace eventbroker {
+inline namespace EVENTBROKER_RELEASE {
+namespace detail {
 
 /// The number of handlers and filters that this thread is running, in all shared libraries of the program.
 EVENTBROKER_VISIBLE inline thread_local int handlers_entered = 0;
@@ -163,4 +165,6 @@ inline std::int64_t drain(Walk &walk, Handlers &handlers) {
     return confirmed;
 }
 
-} // namespace eventbroker::EVENTBROKER_DETAIL
+} // namespace detail
+} // namespace EVENTBROKER_RELEASE
+} // namespace eventbroker

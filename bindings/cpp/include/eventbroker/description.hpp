@@ -13,6 +13,7 @@
 #include <vector>
 
 namespace eventbroker {
+inline namespace EVENTBROKER_RELEASE {
 
 /// The state of a partition.
 struct PartitionDescription {
@@ -98,7 +99,7 @@ inline std::ostream &operator<<(std::ostream &out, const TopicDescription &topic
                << ")";
 }
 
-namespace EVENTBROKER_DETAIL {
+namespace detail {
 
 /// Reads the frame that eb_event_topics and eb_event_groups write.
 inline std::vector<std::string> read_names(const std::int64_t *words, std::int64_t) {
@@ -123,5 +124,6 @@ inline TopicDescription read_description(const std::int64_t *words, std::int64_t
     return {frame.list(partition), frame.list(group)};
 }
 
-} // namespace EVENTBROKER_DETAIL
+} // namespace detail
+} // namespace EVENTBROKER_RELEASE
 } // namespace eventbroker

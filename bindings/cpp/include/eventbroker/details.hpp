@@ -13,6 +13,7 @@
 #include <vector>
 
 namespace eventbroker {
+inline namespace EVENTBROKER_RELEASE {
 
 /// The order of a group, and numbers of its records.
 struct GroupDetails {
@@ -57,7 +58,7 @@ inline std::ostream &operator<<(std::ostream &out, const TopicDetails &topic) {
                << detail::Printed{topic.groups} << ")";
 }
 
-namespace EVENTBROKER_DETAIL {
+namespace detail {
 
 /// Reads the frame that eb_event_details writes.
 inline TopicDetails read_details(const std::int64_t *words, std::int64_t) {
@@ -69,5 +70,6 @@ inline TopicDetails read_details(const std::int64_t *words, std::int64_t) {
     return {frame.number(), std::chrono::milliseconds(frame.number()), frame.list(group)};
 }
 
-} // namespace EVENTBROKER_DETAIL
+} // namespace detail
+} // namespace EVENTBROKER_RELEASE
 } // namespace eventbroker

@@ -15,8 +15,8 @@
 
 namespace eventbroker {
 
-// These types always have default visibility. With -fvisibility=hidden, each shared library would otherwise have
-// its own types and could not catch the errors of another one.
+// These types have default visibility, and are outside the namespace of the release. Otherwise each shared library
+// could have its own types, and could not catch the errors of another one.
 
 /// The broker was closed or moved, or the handle given to from_handle() is wrong.
 class EVENTBROKER_VISIBLE closed_error : public std::logic_error {
@@ -106,7 +106,8 @@ class EVENTBROKER_VISIBLE unknown_outcome_error : public std::runtime_error {
     using std::runtime_error::runtime_error;
 };
 
-namespace EVENTBROKER_DETAIL {
+inline namespace EVENTBROKER_RELEASE {
+namespace detail {
 
 /// Returns the message of the last call that failed in this thread. If there is none, describes the status.
 inline std::string message(std::int64_t status) {
@@ -168,5 +169,6 @@ inline void require_abi(std::int64_t version) {
     }
 }
 
-} // namespace EVENTBROKER_DETAIL
+} // namespace detail
+} // namespace EVENTBROKER_RELEASE
 } // namespace eventbroker

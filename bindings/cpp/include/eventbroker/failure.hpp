@@ -14,6 +14,7 @@
 #include <vector>
 
 namespace eventbroker {
+inline namespace EVENTBROKER_RELEASE {
 
 /// A dead letter with its cause, returned by EventBroker::failures.
 struct Failure {
@@ -38,16 +39,6 @@ inline std::ostream &operator<<(std::ostream &out, const Failure &failure) {
 }
 
 /// Returns the delivery numbers of dead letters, for EventBroker::redeliver and EventBroker::discard.
-[[nodiscard]] inline std::vector<std::int64_t> deliveries(const std::vector<ConsumerRecord> &letters) {
-    std::vector<std::int64_t> numbers;
-    numbers.reserve(letters.size());
-    for (const ConsumerRecord &record : letters) {
-        numbers.push_back(record.delivery);
-    }
-    return numbers;
-}
-
-/// Does the same for failures.
 [[nodiscard]] inline std::vector<std::int64_t> deliveries(const std::vector<Failure> &failures) {
     std::vector<std::int64_t> numbers;
     numbers.reserve(failures.size());
@@ -57,7 +48,7 @@ inline std::ostream &operator<<(std::ostream &out, const Failure &failure) {
     return numbers;
 }
 
-namespace EVENTBROKER_DETAIL {
+namespace detail {
 
 /// Returns the failures in a buffer that eb_event_failures or eb_event_failures_after has written.
 inline std::vector<Failure> read_failures(Text topic, const eb_event_failure *frame, std::int64_t count) {
@@ -68,5 +59,6 @@ inline std::vector<Failure> read_failures(Text topic, const eb_event_failure *fr
     });
 }
 
-} // namespace EVENTBROKER_DETAIL
+} // namespace detail
+} // namespace EVENTBROKER_RELEASE
 } // namespace eventbroker

@@ -11,7 +11,9 @@
 #include <utility>
 #include <vector>
 
-namespace eventbroker::EVENTBROKER_DETAIL {
+namespace eventbroker {
+inline namespace EVENTBROKER_RELEASE {
+namespace detail {
 
 /// Memory for count values of a simple type, which are not initialized. It needs no allocation for up to Small values.
 template <typename Value, std::size_t Small>
@@ -58,4 +60,6 @@ std::vector<Value> read_frame(const Header *frame, std::int64_t count, Make make
     return values;
 }
 
-} // namespace eventbroker::EVENTBROKER_DETAIL
+} // namespace detail
+} // namespace EVENTBROKER_RELEASE
+} // namespace eventbroker

@@ -15,6 +15,7 @@
 #include <utility>
 
 namespace eventbroker {
+inline namespace EVENTBROKER_RELEASE {
 
 /// What a handler gets.
 struct Message {
@@ -43,7 +44,7 @@ using Handler = std::function<bool(const Message &)>;
 /// Returns whether the handler should get the message. If the filter throws, the attempt has failed.
 using Filter = std::function<bool(const Message &)>;
 
-namespace EVENTBROKER_DETAIL {
+namespace detail {
 
 /// The functions of a subscription. A call that has begun may go on after the subscription has ended.
 struct Subscriber {
@@ -94,5 +95,6 @@ class Handlers {
     std::uint64_t next_cookie_ = std::uint64_t{1} << 63;
 };
 
-} // namespace EVENTBROKER_DETAIL
+} // namespace detail
+} // namespace EVENTBROKER_RELEASE
 } // namespace eventbroker

@@ -13,6 +13,7 @@
 #include <vector>
 
 namespace eventbroker {
+inline namespace EVENTBROKER_RELEASE {
 
 /// A TopicHistory sums up the settled records that a topic keeps; see EventBroker::retain. Without any limit, the topic
 /// keeps none. A later version may add fields. Each time is an optional time point of std::chrono::system_clock.
@@ -74,4 +75,5 @@ inline TopicHistory read_history(ResultReader frame) {
 
 } // namespace detail
 
+} // namespace EVENTBROKER_RELEASE
 } // namespace eventbroker

@@ -18,7 +18,9 @@
 #include <unordered_map>
 #include <utility>
 
-namespace eventbroker::EVENTBROKER_DETAIL {
+namespace eventbroker {
+inline namespace EVENTBROKER_RELEASE {
+namespace detail {
 
 /// A worker of the C interface, for a lane or the pool. Its threads share this object.
 struct Worker {
@@ -102,7 +104,8 @@ class Host : public std::enable_shared_from_this<Host> {
         if (threads_.is_forked()) {
             return;
         }
-        close_and_print(broker_, [this] { eb_pubsub_close(broker_, 0); });
+        eb_pubsub_close(broker_, 0);
+        write_log(nullptr); // for the warning about lost messages
         std::int64_t status = EB_TIMED_OUT;
         while (status == EB_TIMED_OUT) {
             status = eb_pubsub_close(broker_, EB_PUBSUB_MAX_TIMEOUT);
@@ -234,4 +237,6 @@ class Host : public std::enable_shared_from_this<Host> {
     std::unordered_map<std::string, std::weak_ptr<Subscriber>> by_name_; // a lane or handlers_ owns the subscriber
 };
 
-} // namespace eventbroker::EVENTBROKER_DETAIL
+} // namespace detail
+} // namespace EVENTBROKER_RELEASE
+} // namespace eventbroker

@@ -1,40 +1,35 @@
-/// log.hpp - passes the log entries of the library to the Logger, or prints them to std::cerr.
+/// log.hpp - passes the log entries of calls to the log of the process.
 #pragma once
 
 #include <eventbroker.h>
-#include <eventbroker/log_queue.hpp>
 #include <eventbroker/system.hpp>
 
-#include <algorithm>
+#include <atomic>
 #include <cstdint>
 #include <exception>
-#include <iostream>
 #include <string_view>
 
-namespace eventbroker::EVENTBROKER_DETAIL {
+namespace eventbroker {
+inline namespace EVENTBROKER_RELEASE {
+namespace detail {
 
-/// Writes the line in one piece, because other threads may print, too. It allocates no memory.
-inline void print_entry(const eb_log &entry) noexcept {
-    constexpr std::string_view prefix = "eventbroker: ";
-    char line[prefix.size() + EB_LOG_SIZE];
-    char *end = std::copy_n(entry.text, entry.len, std::copy(prefix.begin(), prefix.end(), line));
-    *end++ = '\n';
-    const SigpipeGuard guard;
-    try {
-        std::cerr.write(line, end - line);
-    } catch (...) { // there is no other place to report the error
-    }
+/// Adds the entry to the log unless it is null. Then waits briefly until the Logger has got all entries, because the
+/// last line before a crash matters most. It does not wait while the Logger is behind.
+inline void write_log(const eb_log *entry) noexcept {
+    static std::atomic<bool> was_late{false};
+    const bool is_behind = was_late && eb_write_log(nullptr, 0) == 0;
+    was_late = eb_write_log(entry, is_behind ? 0 : 10) == 0;
 }
 
-/// Receives the log entry of one call, and prints it in its destructor. Pass Log().entry() to the call.
+/// Receives the log entry of one call, and logs it in its destructor. Pass Log().entry() to the call.
 class Log {
   public:
     Log() noexcept { entry_.level = EB_LOG_NONE; }
     Log(const Log &) = delete;
     Log &operator=(const Log &) = delete;
     ~Log() {
-        if (entry_.level != EB_LOG_NONE && !log_queue().add(entry_)) {
-            print_entry(entry_);
+        if (entry_.level != EB_LOG_NONE) {
+            write_log(&entry_);
         }
     }
 
@@ -44,8 +39,8 @@ class Log {
     eb_log entry_;
 };
 
-/// Prints an error that a destructor cannot throw.
-inline void print_error(const std::exception_ptr &error) noexcept {
+/// Logs an error that a destructor cannot throw.
+inline void log_error(const std::exception_ptr &error) noexcept {
     try {
         std::rethrow_exception(error);
     } catch (const std::exception &thrown) {
@@ -58,26 +53,11 @@ inline void print_error(const std::exception_ptr &error) noexcept {
     }
 }
 
-/// Prints the entries of eb_next_log until none comes within the timeout.
-inline void print_entries(std::uint64_t source, std::int64_t timeout) noexcept {
-    while (eb_next_log(source, timeout, Log().entry()) == 1) {
-    }
-}
-
-/// Calls close, and prints what closing the broker has logged, for example how many records are lost.
-///
-/// Without a Logger, the library writes the earlier entries to standard error itself. A thread that passed them to
-/// std::cerr would race with a program that has given std::cerr its own buffer, and std::terminate could lose them.
-template <typename Close>
-void close_and_print(std::uint64_t broker, Close close) noexcept {
-    print_entries(broker, 0); // from this call on, the library keeps the entries
-    close();
-    print_entries(broker, 0);
-}
-
 /// Makes the end of the process print the lost records of all open brokers. It is registered before the static objects
 /// of the files that include this header, so it follows their destructors, which may still handle records. A library of
 /// another version may lack the function; see require_abi().
 inline const bool reports_at_exit = eb_abi_version() / 65536 == EB_ABI_MAJOR && eb_report_unhandled_at_exit() == EB_OK;
 
-} // namespace eventbroker::EVENTBROKER_DETAIL
+} // namespace detail
+} // namespace EVENTBROKER_RELEASE
+} // namespace eventbroker

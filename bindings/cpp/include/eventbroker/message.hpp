@@ -32,6 +32,7 @@
 #include <vector>
 
 namespace eventbroker {
+inline namespace EVENTBROKER_RELEASE {
 
 /// A message delivered to a group.
 struct Delivery {
@@ -76,26 +77,38 @@ class MessageBroker : public detail::Owner<MessageBroker, eb_message_close> {
     using Options = BrokerOptions;
 
     /// Creates a broker without topics. It delivers a message to a group at most max_attempts times, from 1
-    /// through 2,147,483,647. The broker is full as soon as its messages take max_bytes; 0 means no limit.
+    /// through 2,147,483,647.
     explicit MessageBroker(Integer max_attempts) : MessageBroker(max_attempts, Options{}) {}
-    MessageBroker(Integer max_attempts, const Options &options, Integer max_bytes = 0)
-        : Owner(eb_message_new, max_attempts.value("max_attempts"), options, max_bytes) {}
+    MessageBroker(Integer max_attempts, const Options &options)
+        : Owner(eb_message_new, max_attempts.value("max_attempts"), options) {}
 
-    /// Connects to the message broker with this name in a cluster, like EventBroker::connect.
+    /// Connects to the message broker with this name in a cluster. The URL names one NATS server, or several with
+    /// commas. The first client creates the broker; later ones must give the same max_attempts and BrokerOptions.
+    /// EventBroker::at describes the errors of a cluster.
     [[nodiscard]] static MessageBroker connect(Text url, Text name, Integer max_attempts,
                                                const ConnectOptions &options = {}) {
-        return connect_with(url, name, max_attempts, options, 0);
+        detail::require_abi(eb_abi_version());
+        const eb_connect_options given = detail::convert(options);
+        std::uint64_t opened = 0;
+        detail::check(eb_message_connect(url.data(), url.size(), name.data(), name.size(),
+                                         max_attempts.value("max_attempts"), &given, &opened));
+        return adopt(opened, given.max_payload);
     }
 
-    /// Does the same as connect() for a broker with max_bytes; see the constructor.
-    [[nodiscard]] static MessageBroker connect_with(Text url, Text name, Integer max_attempts,
-                                                    const ConnectOptions &options, Integer max_bytes) {
-        return open_connection(eb_message_connect, url, name, max_attempts.value("max_attempts"), options, max_bytes);
-    }
-
-    /// Takes max_attempts and the options from the cluster, like EventBroker::connect_existing.
+    /// Does the same as connect(), but takes max_attempts and the BrokerOptions from the cluster. Only BrokerOptions
+    /// that differ from their defaults must match. Throws std::invalid_argument if no client has created the broker.
     [[nodiscard]] static MessageBroker connect_existing(Text url, Text name, const ConnectOptions &options = {}) {
-        return open_existing(eb_message_connect_existing, url, name, options);
+        detail::require_abi(eb_abi_version());
+        eb_connect_options given = detail::convert(options);
+        if (given.max_payload == Options{}.max_payload) { // the library takes only 0 for "not set"
+            given.max_payload = 0;
+        }
+        eb_message_options adopted{};
+        adopted.size = sizeof adopted;
+        std::uint64_t opened = 0;
+        detail::check(
+            eb_message_connect_existing(url.data(), url.size(), name.data(), name.size(), &given, &adopted, &opened));
+        return adopt(opened, adopted.max_payload);
     }
 
     /// Adds an empty topic and returns true. If the topic exists, it returns false and changes nothing.
@@ -105,7 +118,7 @@ class MessageBroker : public detail::Owner<MessageBroker, eb_message_close> {
 
     /// Appends the payload to the topic's log and returns its offset, from 0. The payload has at most
     /// BrokerOptions::max_payload bytes, and is valid UTF-8 unless BrokerOptions::binary is set. The log keeps every
-    /// message. Throws full_error if the broker has reached max_bytes.
+    /// message. Throws full_error if the broker has reached BrokerOptions::max_bytes.
     std::int64_t publish(Text topic, Text payload) {
         return detail::check(eb_message_publish(handle(), topic.data(), topic.size(), payload.data(), payload.size()));
     }
@@ -158,4 +171,5 @@ class MessageBroker : public detail::Owner<MessageBroker, eb_message_close> {
     }
 };
 
+} // namespace EVENTBROKER_RELEASE
 } // namespace eventbroker

@@ -15,8 +15,9 @@
 #include <vector>
 
 namespace eventbroker {
+inline namespace EVENTBROKER_RELEASE {
 
-namespace EVENTBROKER_DETAIL {
+namespace detail {
 
 template <typename String>
 using IfString = std::enable_if_t<std::is_convertible_v<String, Text> || std::is_convertible_v<String, std::string>>;
@@ -35,7 +36,7 @@ std::string own(String &&string, [[maybe_unused]] const char *name, [[maybe_unus
     }
 }
 
-} // namespace EVENTBROKER_DETAIL
+} // namespace detail
 
 /// A std::string that you can create from any one string. A null const char * throws std::invalid_argument.
 class OwnedText : public std::string {
@@ -57,4 +58,5 @@ class TextList : public std::vector<std::string> {
     TextList(List &&strings) : std::vector<std::string>(std::forward<List>(strings)) {}
 };
 
+} // namespace EVENTBROKER_RELEASE
 } // namespace eventbroker

@@ -13,10 +13,11 @@
 #include <vector>
 
 namespace eventbroker {
+inline namespace EVENTBROKER_RELEASE {
 
 /// A PendingRecord is a record that is in flight, has a failed attempt and is not settled, or keeps ending its worker.
 /// It is a result of EventBroker::pending. A later version may add fields. Each time is an optional time point of
-/// std::chrono::system_clock. == ignores the fields after rests_until.
+/// std::chrono::system_clock.
 struct PendingRecord : private detail::Extensible {
     /// The record, with the attempt of its current or next delivery. Its delivery is 0 if it is not in flight, or if
     /// poll has returned it.
@@ -39,7 +40,8 @@ struct PendingRecord : private detail::Extensible {
     return a.record == b.record &&
            a.member == b.member &&
            a.since == b.since &&
-           a.rests_until == b.rests_until;
+           a.rests_until == b.rests_until &&
+           a.reason == b.reason;
 }
 
 [[nodiscard]] inline bool operator!=(const PendingRecord &a, const PendingRecord &b) { return !(a == b); }
@@ -69,4 +71,5 @@ inline PendingRecord read_pending_record(ResultReader frame) {
 
 } // namespace detail
 
+} // namespace EVENTBROKER_RELEASE
 } // namespace eventbroker

@@ -12,7 +12,9 @@
 #include <string_view>
 #include <vector>
 
-namespace eventbroker::EVENTBROKER_DETAIL {
+namespace eventbroker {
+inline namespace EVENTBROKER_RELEASE {
+namespace detail {
 
 /// Prints a value, for example "text", 17, ["a", "b"] or null.
 template <typename Value>
@@ -85,4 +87,6 @@ inline std::ostream &operator<<(std::ostream &out, Printed<TextList> printed) {
     return out << Printed<std::vector<std::string>>{printed.value};
 }
 
-} // namespace eventbroker::EVENTBROKER_DETAIL
+} // namespace detail
+} // namespace EVENTBROKER_RELEASE
+} // namespace eventbroker

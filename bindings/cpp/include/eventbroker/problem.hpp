@@ -14,6 +14,7 @@
 #include <vector>
 
 namespace eventbroker {
+inline namespace EVENTBROKER_RELEASE {
 
 /// A Problem is something that an operator should look at. It is a result of EventBroker::problems. A pause is no
 /// problem, and neither is the wait that it causes. A later version may add fields.
@@ -100,4 +101,5 @@ inline Problem read_problem(ResultReader frame) {
 
 } // namespace detail
 
+} // namespace EVENTBROKER_RELEASE
 } // namespace eventbroker

@@ -11,7 +11,9 @@
 #include <exception>
 #include <typeinfo>
 
-namespace eventbroker::EVENTBROKER_DETAIL {
+namespace eventbroker {
+inline namespace EVENTBROKER_RELEASE {
+namespace detail {
 
 /// The type and the text of an exception, for example "std::runtime_error: no credit", and the same for the innermost
 /// exception that is nested in it. It works without memory and without RTTI.
@@ -82,4 +84,6 @@ class Reason {
     Line text_;
 };
 
-} // namespace eventbroker::EVENTBROKER_DETAIL
+} // namespace detail
+} // namespace EVENTBROKER_RELEASE
+} // namespace eventbroker

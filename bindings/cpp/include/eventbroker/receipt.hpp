@@ -11,6 +11,7 @@
 #include <vector>
 
 namespace eventbroker {
+inline namespace EVENTBROKER_RELEASE {
 
 /// The result of sending a record. To send a duplicate again, call EventBroker::forget first, or use the option
 /// latest.
@@ -32,7 +33,7 @@ inline std::ostream &operator<<(std::ostream &out, const Receipt &receipt) {
                << (receipt.duplicate ? ", duplicate)" : ")");
 }
 
-namespace EVENTBROKER_DETAIL {
+namespace detail {
 
 inline Receipt read_receipt(const eb_event_receipt &written) noexcept {
     return {written.partition, written.offset, written.duplicate == 1};
@@ -51,5 +52,6 @@ std::vector<Receipt> read_receipts(std::size_t count, Write write) {
     return receipts;
 }
 
-} // namespace EVENTBROKER_DETAIL
+} // namespace detail
+} // namespace EVENTBROKER_RELEASE
 } // namespace eventbroker

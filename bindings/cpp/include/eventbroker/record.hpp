@@ -15,6 +15,7 @@
 #include <vector>
 
 namespace eventbroker {
+inline namespace EVENTBROKER_RELEASE {
 
 /// A record returned by EventBroker::poll.
 struct BrokerRecord {
@@ -42,7 +43,7 @@ struct BrokerMessage {
     Text payload;
 };
 
-/// The position of a record, from Sender::stop and for EventBroker::ack_many.
+/// The position of a record, for EventBroker::ack_many.
 struct BrokerPosition {
     std::int64_t partition;
     std::int64_t offset;
@@ -59,7 +60,7 @@ inline std::ostream &operator<<(std::ostream &out, const BrokerPosition &positio
     return out << "BrokerPosition(" << position.partition << ", " << position.offset << ")";
 }
 
-namespace EVENTBROKER_DETAIL {
+namespace detail {
 
 /// Returns the partitions that join(partitions, room) writes.
 template <typename Join>
@@ -90,5 +91,6 @@ std::vector<BrokerRecord> poll_records(Text topic, Poll poll, Retry retry) {
     });
 }
 
-} // namespace EVENTBROKER_DETAIL
+} // namespace detail
+} // namespace EVENTBROKER_RELEASE
 } // namespace eventbroker

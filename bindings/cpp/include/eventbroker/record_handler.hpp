@@ -11,6 +11,7 @@
 #include <utility>
 
 namespace eventbroker {
+inline namespace EVENTBROKER_RELEASE {
 
 /// Handles a HeldRecord or a Batch. If it returns, the records are acknowledged. If it throws, or ends its thread, the
 /// attempt has failed.
@@ -54,4 +55,5 @@ class ServiceHandler {
 using RecordHandler = ServiceHandler<HeldRecord>; ///< for EventBroker::serve
 using BatchHandler = ServiceHandler<Batch>;       ///< for EventBroker::serve_batches
 
+} // namespace EVENTBROKER_RELEASE
 } // namespace eventbroker

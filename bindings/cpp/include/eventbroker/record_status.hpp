@@ -13,6 +13,7 @@
 #include <vector>
 
 namespace eventbroker {
+inline namespace EVENTBROKER_RELEASE {
 
 /// A GroupRecordStatus says what has become of a record in one group. A later version may add fields.
 struct GroupRecordStatus : private detail::Extensible {
@@ -143,4 +144,5 @@ inline RecordStatus read_record_status(ResultReader frame) {
 
 } // namespace detail
 
+} // namespace EVENTBROKER_RELEASE
 } // namespace eventbroker

@@ -13,7 +13,9 @@
 #include <string_view>
 #include <vector>
 
-namespace eventbroker::EVENTBROKER_DETAIL {
+namespace eventbroker {
+inline namespace EVENTBROKER_RELEASE {
+namespace detail {
 
 /// Reads a frame that may have fewer or more fields than this version knows.
 class ResultReader {
@@ -88,4 +90,6 @@ auto read_results(const std::int64_t *words, std::int64_t bytes) {
     return frame.list([&] { return Read(frame.frame()); });
 }
 
-} // namespace eventbroker::EVENTBROKER_DETAIL
+} // namespace detail
+} // namespace EVENTBROKER_RELEASE
+} // namespace eventbroker

@@ -12,6 +12,7 @@
 #include <vector>
 
 namespace eventbroker {
+inline namespace EVENTBROKER_RELEASE {
 
 // Both functions are templates with const parameters, so that a program's own function named run is preferred.
 
@@ -28,14 +29,14 @@ namespace eventbroker {
 /// It stops no service if it throws closed_error for a Service that was moved, or timed_out_error because a handler has
 /// called it and would wait for itself.
 template <typename... More, typename = std::enable_if_t<(std::is_convertible_v<const More &, const Service &> && ...)>>
-EVENTBROKER_VERSIONED void run(const Service &service, const More &...more) {
+void run(const Service &service, const More &...more) {
     detail::Workers::run({detail::workers_of(service), detail::workers_of(more)...});
 }
 
 /// Does the same for a container of services, such as std::vector<Service>. Throws std::invalid_argument if it is
 /// empty.
 template <typename Services, typename = decltype(detail::workers_of(*std::begin(std::declval<const Services &>())))>
-EVENTBROKER_VERSIONED void run(const Services &services) {
+void run(const Services &services) {
     std::vector<std::shared_ptr<detail::Workers>> all;
     for (const Service &service : services) {
         all.push_back(detail::workers_of(service));
@@ -43,4 +44,5 @@ EVENTBROKER_VERSIONED void run(const Services &services) {
     detail::Workers::run(all);
 }
 
+} // namespace EVENTBROKER_RELEASE
 } // namespace eventbroker

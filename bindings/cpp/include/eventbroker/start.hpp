@@ -1,6 +1,6 @@
 /// start.hpp - Start: where a group begins or continues.
 ///
-///     broker.create_group_at("orders", "report", eventbroker::Start::oldest());
+///     broker.create_group("orders", "report", {}, eventbroker::Start::oldest());
 ///     broker.seek_to("orders", "billing", std::chrono::system_clock::now() - 2h);
 #pragma once
 
@@ -12,6 +12,7 @@
 #include <cstdint>
 
 namespace eventbroker {
+inline namespace EVENTBROKER_RELEASE {
 
 /// Where a group begins or continues in each partition: at the oldest record, at the end, or at a time.
 class Start {
@@ -43,4 +44,5 @@ class Start {
     std::int64_t value_;
 };
 
+} // namespace EVENTBROKER_RELEASE
 } // namespace eventbroker

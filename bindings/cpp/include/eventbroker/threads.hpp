@@ -11,7 +11,9 @@
 #include <thread>
 #include <utility>
 
-namespace eventbroker::EVENTBROKER_DETAIL {
+namespace eventbroker {
+inline namespace EVENTBROKER_RELEASE {
+namespace detail {
 
 /// The threads that a broker has started and not joined.
 class Threads {
@@ -124,4 +126,6 @@ class Threads {
     bool ending_ = false;
 };
 
-} // namespace eventbroker::EVENTBROKER_DETAIL
+} // namespace detail
+} // namespace EVENTBROKER_RELEASE
+} // namespace eventbroker

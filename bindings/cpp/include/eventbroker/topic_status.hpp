@@ -14,9 +14,10 @@
 #include <vector>
 
 namespace eventbroker {
+inline namespace EVENTBROKER_RELEASE {
 
 /// A GroupStatus sums up a group in all partitions. A later version may add fields. Each time is an optional time point
-/// of std::chrono::system_clock. == ignores the fields after failed_at.
+/// of std::chrono::system_clock.
 struct GroupStatus : private detail::Extensible {
     /// The name of the group.
     std::string name{};
@@ -92,7 +93,13 @@ struct GroupStatus : private detail::Extensible {
            a.acknowledged == b.acknowledged &&
            a.failed == b.failed &&
            a.reason == b.reason &&
-           a.failed_at == b.failed_at;
+           a.failed_at == b.failed_at &&
+           a.damaged == b.damaged &&
+           a.redeliveries == b.redeliveries &&
+           a.waiting_since == b.waiting_since &&
+           a.paused_since == b.paused_since &&
+           a.replaying == b.replaying &&
+           a.full_windows == b.full_windows;
 }
 
 [[nodiscard]] inline bool operator!=(const GroupStatus &a, const GroupStatus &b) { return !(a == b); }
@@ -193,7 +200,7 @@ inline Blocked read_blocked(ResultReader frame) {
 } // namespace detail
 
 /// A TopicStatus sums up a topic at one instant. It is the result of EventBroker::inspect. A later version may add
-/// fields. Each time is an optional time point of std::chrono::system_clock. == ignores the fields after groups.
+/// fields. Each time is an optional time point of std::chrono::system_clock.
 struct TopicStatus : private detail::Extensible {
     /// The number of partitions.
     std::int64_t partitions = 0;
@@ -251,7 +258,14 @@ struct TopicStatus : private detail::Extensible {
            a.sent == b.sent &&
            a.delayed == b.delayed &&
            a.next_due == b.next_due &&
-           a.groups == b.groups;
+           a.groups == b.groups &&
+           a.blocked == b.blocked &&
+           a.ids == b.ids &&
+           a.id_window == b.id_window &&
+           a.history == b.history &&
+           a.history_cut_at == b.history_cut_at &&
+           a.used_bytes == b.used_bytes &&
+           a.broker_max_bytes == b.broker_max_bytes;
 }
 
 [[nodiscard]] inline bool operator!=(const TopicStatus &a, const TopicStatus &b) { return !(a == b); }
@@ -301,4 +315,5 @@ inline TopicStatus read_topic_status(ResultReader frame) {
 
 } // namespace detail
 
+} // namespace EVENTBROKER_RELEASE
 } // namespace eventbroker

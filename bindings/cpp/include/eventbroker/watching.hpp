@@ -7,7 +7,9 @@
 #include <cstdint>
 #include <optional>
 
-namespace eventbroker::EVENTBROKER_DETAIL {
+namespace eventbroker {
+inline namespace EVENTBROKER_RELEASE {
+namespace detail {
 
 /// The private base of a struct that may get more fields. It forbids aggregate initialization and structured bindings,
 /// because a new field would break them.
@@ -22,4 +24,6 @@ inline OptionalTime optional_time(std::int64_t since_1970) {
     return since_1970 == 0 ? OptionalTime() : OptionalTime(std::in_place, std::chrono::milliseconds(since_1970));
 }
 
-} // namespace eventbroker::EVENTBROKER_DETAIL
+} // namespace detail
+} // namespace EVENTBROKER_RELEASE
+} // namespace eventbroker

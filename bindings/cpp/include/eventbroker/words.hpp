@@ -10,7 +10,9 @@
 #include <string_view>
 #include <vector>
 
-namespace eventbroker::EVENTBROKER_DETAIL {
+namespace eventbroker {
+inline namespace EVENTBROKER_RELEASE {
+namespace detail {
 
 /// Returns the number of words for a number of bytes.
 constexpr std::size_t words_of(std::size_t bytes) { return (bytes + 7) / 8; }
@@ -144,4 +146,6 @@ class WordReader {
     const std::int64_t *next_;
 };
 
-} // namespace eventbroker::EVENTBROKER_DETAIL
+} // namespace detail
+} // namespace EVENTBROKER_RELEASE
+} // namespace eventbroker

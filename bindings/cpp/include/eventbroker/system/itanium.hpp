@@ -7,7 +7,9 @@
 #include <exception>
 #include <typeinfo>
 
-namespace eventbroker::EVENTBROKER_DETAIL {
+namespace eventbroker {
+inline namespace EVENTBROKER_RELEASE {
+namespace detail {
 
 /// Returns the type of the exception that the caller has caught, or null if it is unknown. The argument is that
 /// exception, or null if it is no std::exception.
@@ -31,4 +33,6 @@ class TypeName {
     char *plain_;
 };
 
-} // namespace eventbroker::EVENTBROKER_DETAIL
+} // namespace detail
+} // namespace EVENTBROKER_RELEASE
+} // namespace eventbroker

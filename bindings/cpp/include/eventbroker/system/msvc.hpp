@@ -5,7 +5,9 @@
 #include <exception>
 #include <typeinfo>
 
-namespace eventbroker::EVENTBROKER_DETAIL {
+namespace eventbroker {
+inline namespace EVENTBROKER_RELEASE {
+namespace detail {
 
 inline const std::type_info *caught_type([[maybe_unused]] const std::exception *caught) noexcept {
 #ifdef _CPPRTTI
@@ -31,4 +33,6 @@ class TypeName {
     const char *name_; // null without memory
 };
 
-} // namespace eventbroker::EVENTBROKER_DETAIL
+} // namespace detail
+} // namespace EVENTBROKER_RELEASE
+} // namespace eventbroker

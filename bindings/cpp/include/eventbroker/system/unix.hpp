@@ -9,29 +9,16 @@
 
 #include <cstdint>
 
-/// Marks a definition that all shared libraries of a program share, also with -fvisibility=hidden. In detail, only
-/// libraries with the same version of the headers share it.
+/// Marks a definition that all shared libraries of a program share, also with -fvisibility=hidden.
 #define EVENTBROKER_VISIBLE [[gnu::visibility("default")]]
 
-/// Puts the version into the symbol of a function. The loader keeps one definition of each symbol for all modules of a
-/// process, so the code of another release could otherwise run on this release's objects.
-///
-/// Mark each function outside detail that uses a smart pointer to an object of detail, or calls a marked function.
-/// The public classes themselves cannot have the version, because programs may forward-declare them.
-#define EVENTBROKER_VERSIONED [[gnu::abi_tag("v0_7_0")]]
-
-/// The namespace that holds the names of detail. Open it instead of detail, so that their symbols have the version.
-/// The generated readers need not, because they have the version from their parameter's type.
-#define EVENTBROKER_DETAIL detail_v0_7_0
+/// The inline namespace of everything except the errors. The loader keeps one definition of each symbol for all modules
+/// of a process, so the code of another release could otherwise run on this release's objects.
+#define EVENTBROKER_RELEASE v0_7_0
 
 namespace eventbroker {
-namespace EVENTBROKER_DETAIL {}
+inline namespace EVENTBROKER_RELEASE {
 namespace detail {
-using namespace EVENTBROKER_DETAIL;
-}
-} // namespace eventbroker
-
-namespace eventbroker::EVENTBROKER_DETAIL {
 
 /// The process that has created this object.
 class Process {
@@ -81,4 +68,6 @@ class SigpipeGuard {
 };
 #endif
 
-} // namespace eventbroker::EVENTBROKER_DETAIL
+} // namespace detail
+} // namespace EVENTBROKER_RELEASE
+} // namespace eventbroker

@@ -3,10 +3,11 @@
 
 /// Have no effect: each DLL has its own definitions, and the type of an exception is compared by name.
 #define EVENTBROKER_VISIBLE
-#define EVENTBROKER_VERSIONED
-#define EVENTBROKER_DETAIL detail
+#define EVENTBROKER_RELEASE headers
 
-namespace eventbroker::EVENTBROKER_DETAIL {
+namespace eventbroker {
+inline namespace EVENTBROKER_RELEASE {
+namespace detail {
 
 /// The process that has created this object.
 class Process {
@@ -17,4 +18,6 @@ class Process {
 /// Does nothing, because Windows has no SIGPIPE.
 struct [[maybe_unused]] SigpipeGuard {};
 
-} // namespace eventbroker::EVENTBROKER_DETAIL
+} // namespace detail
+} // namespace EVENTBROKER_RELEASE
+} // namespace eventbroker
