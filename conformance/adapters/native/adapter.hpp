@@ -5,7 +5,6 @@
 
 #include <chrono>
 #include <cstdint>
-#include <cstdlib>
 #include <functional>
 #include <map>
 #include <memory>
@@ -37,20 +36,11 @@ json failure(const std::exception &error);
 /// How long the adapter waits for something that a case expects.
 constexpr std::chrono::seconds wait_timeout(8);
 
-/// Adds an entry of the library to the log of the current case.
+/// Adds an entry of the library to the log of the current case. A thread does that for the library's queue.
 void add_to_log(std::string entry);
-
-/// Adds the warnings of calls that have given up records to that log. No call returns them.
-void take_given_up();
 
 /// Takes ["log", n]. Waits until the case has n log entries, and returns all of them.
 json read_log(const json &call);
-
-/// Returns the URL of the cluster to which event brokers connect, or null if they are in this process.
-inline const char *cluster_url() { return std::getenv("CONFORM_CLUSTER_URL"); }
-
-/// Reports whether event brokers are in files. Their constructor then gets a path and the options of open.
-inline bool in_file() { return std::getenv("CONFORM_FILE") != nullptr; }
 
 /// The time of a call, in nanoseconds of the system's monotonic clock.
 class Span {

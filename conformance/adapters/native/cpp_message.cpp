@@ -18,10 +18,8 @@ namespace adapter {
 
 struct MessageTarget : eventbroker::MessageBroker {
     explicit MessageTarget(const json &arguments)
-        : MessageBroker(
-              arguments.size() == 1
-                  ? MessageBroker(integer(arguments[0]))
-                  : MessageBroker(integer(arguments.at(0)), broker_limits<Options>(arguments), max_bytes(arguments))) {}
+        : MessageBroker(arguments.size() == 1 ? MessageBroker(integer(arguments[0]))
+                                              : MessageBroker(integer(arguments.at(0)), broker_limits(arguments))) {}
 };
 
 static const Operations<MessageTarget> message_operations = {

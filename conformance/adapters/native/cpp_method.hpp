@@ -146,18 +146,13 @@ void read_limits(const json &given, Options &options) {
 }
 
 /// Reads the options of a constructor that takes an integer and options.
-template <typename Options>
-Options broker_limits(const json &arguments) {
-    Options options;
+inline eventbroker::BrokerOptions broker_limits(const json &arguments) {
+    eventbroker::BrokerOptions options;
     if (arguments.size() > 1) {
         read_limits(arguments[1], options);
+        options.max_bytes = arguments[1].value("max_bytes", options.max_bytes);
     }
     return options;
-}
-
-/// Reads the option max_bytes of such a constructor.
-inline std::int64_t max_bytes(const json &arguments) {
-    return arguments.size() > 1 ? arguments[1].value("max_bytes", std::int64_t{0}) : 0;
 }
 
 } // namespace adapter

@@ -2,13 +2,9 @@
 #include "cpp_method.hpp"
 #include "subscriber.hpp"
 
-#include <eventbroker/logger.hpp>
 #include <eventbroker/pubsub.hpp>
 
-#include <algorithm>
 #include <chrono>
-#include <mutex>
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -47,40 +43,8 @@ PubSubOptions broker_options(const json &arguments) {
     return options;
 }
 
-/// Adds failed attempts to the log of the case. They need a Logger, because they do not pass through std::cerr.
-class FailureLog {
-  public:
-    /// Starts the Logger if a handler or a filter may fail. The other cases test the log without a Logger.
-    void expect_failures(const json &rules, const json &options) {
-        const auto has_result = [](const json &rule) { return rule.contains("ret"); };
-        const std::lock_guard guard(mutex_);
-        if (!logger_ && (options.contains("filter") || std::any_of(rules.begin(), rules.end(), has_result))) {
-            logger_.emplace(add);
-        }
-    }
-
-    /// Takes ["log", n], like read_log.
-    json read_whole_log(const json &call) {
-        if (const std::lock_guard guard(mutex_); !logger_) { // two readers could swap the entries
-            take_given_up();
-        }
-        read_log(call);
-        const std::lock_guard guard(mutex_);
-        if (logger_) {
-            logger_.emplace(add); // the old Logger first passes on all its lines
-        }
-        return read_log({"log", 0});
-    }
-
-  private:
-    static void add(Logger::Level, std::string_view line) { add_to_log(std::string(line)); }
-
-    std::mutex mutex_; // guards logger_, because handlers may subscribe
-    std::optional<Logger> logger_;
-};
-
-/// The order of the base classes matters: the destructor closes PubSub first, because its handlers use the others.
-struct PubSubTarget : Received, FailureLog, PubSub {
+/// The order of the base classes matters: the destructor closes PubSub first, because its handlers use the other.
+struct PubSubTarget : Received, PubSub {
     explicit PubSubTarget(const json &arguments) : PubSubTarget(broker_options(arguments)) {}
     explicit PubSubTarget(const PubSubOptions &options)
         : PubSub(options), idle_timeout(options.dispatcher == Dispatcher::synchronous ? 0 : 60000) {}
@@ -145,7 +109,7 @@ const Operations<PubSubTarget> pubsub_operations = {
     {"reached", [](PubSubTarget &broker, const json &call, Span &) { return broker.gates.reached(call); }},
     {"open", [](PubSubTarget &broker, const json &call, Span &) { return broker.gates.open(call); }},
     {"close", [](PubSubTarget &broker, const json &, Span &) { return broker.close(), json(); }},
-    {"log", [](PubSubTarget &broker, const json &call, Span &) { return broker.read_whole_log(call); }},
+    {"log", [](PubSubTarget &, const json &call, Span &) { return read_log(call); }},
 };
 
 json subscribe(PubSubTarget &broker, const json &call, Span &) {
@@ -154,7 +118,6 @@ json subscribe(PubSubTarget &broker, const json &call, Span &) {
         Span span(false);
         adapter::perform(pubsub_operations, broker, call, span);
     };
-    broker.expect_failures(call.at(3), given);
     Subscriber subscriber(broker, perform, call);
     SubscribeOptions options;
     options.policy = choose<Policy>(given.value("policy", "drop"), {"drop", "disconnect", "block"});

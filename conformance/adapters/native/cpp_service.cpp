@@ -20,12 +20,10 @@ Record convert(const HeldRecord &held) {
             [&held](std::int64_t outcome, std::int64_t backoff, const Record::Reason &reason) {
                 switch (outcome) {
                 case EB_EVENT_ACK: return held.ack();
-                case EB_EVENT_RETRY:
-                    return reason ? held.retry_because(milliseconds(backoff), *reason)
-                                  : held.retry(milliseconds(backoff));
-                case EB_EVENT_REJECT: return reason ? held.reject_because(*reason) : held.reject();
+                case EB_EVENT_RETRY: return held.retry_because(milliseconds(backoff), reason.value_or(""));
+                case EB_EVENT_REJECT: return held.reject_because(reason.value_or(""));
                 case EB_EVENT_RELEASE: return backoff == 0 ? held.release() : held.release(milliseconds(backoff));
-                case EB_EVENT_FAIL: return reason ? held.retry_because(*reason) : held.retry();
+                case EB_EVENT_FAIL: return held.retry_because(reason.value_or(""));
                 case EB_EVENT_KEEP: return !held.revoked();
                 default: throw Misuse("a record has no method for this outcome");
                 }
@@ -36,7 +34,7 @@ Record convert(const HeldRecord &held) {
 
 HeldBatch convert(const Batch &batch) {
     HeldBatch held{{}, [&batch](std::int64_t outcome, const Record::Reason &reason) {
-                       outcome == EB_EVENT_ACK ? batch.ack() : reason ? batch.retry_because(*reason) : batch.retry();
+                       outcome == EB_EVENT_ACK ? batch.ack() : batch.retry_because(reason.value_or(""));
                    }};
     for (const HeldRecord &record : batch) {
         held.records.push_back(convert(record));

@@ -4,6 +4,7 @@
 #include "system.hpp"
 
 #include <eventbroker.h>
+#include <eventbroker/logger.hpp>
 #include <eventbroker/system.hpp>
 
 #include <atomic>
@@ -22,6 +23,9 @@ namespace {
 std::mutex log_mutex; // guards log_entries
 std::condition_variable log_changed;
 std::vector<std::string> log_entries; // of the current case
+
+/// Waits until log_entries has all entries of the library's queue. On the Logger's thread, it returns at once.
+void flush_log() { eb_write_log(nullptr, std::chrono::milliseconds(wait_timeout).count()); }
 
 using Systems = std::map<std::string, Construct>;
 
@@ -122,7 +126,7 @@ void run_concurrently(const System &system, const json &request, json &reply) {
 
 json run_case(const Systems &systems, const json &request) {
     json reply = {{"id", request.at("id")}, {"results", json::array()}};
-    take_given_up(); // from this call on, the library keeps the entries
+    flush_log();
     {
         const std::lock_guard guard(log_mutex);
         log_entries.clear();
@@ -163,26 +167,18 @@ json failure(const std::exception &error) {
 }
 
 void add_to_log(std::string entry) {
+    flush_log(); // keeps the order
     const std::lock_guard guard(log_mutex);
     log_entries.push_back(std::move(entry));
     log_changed.notify_all();
 }
 
-void take_given_up() {
-    eb_log entry;
-    while (eb_next_log(EB_PROCESS_LOG, 0, &entry) == 1) {
-        std::string text(entry.text, static_cast<std::size_t>(entry.len));
-        if (text.rfind("unhandled records were given up", 0) == 0) {
-            add_to_log(std::move(text));
-        } else {
-            std::fprintf(stderr, "eventbroker: %s\n", text.c_str());
-        }
-    }
-}
-
 json read_log(const json &call) {
     std::unique_lock guard(log_mutex);
     log_changed.wait_for(guard, wait_timeout, [&] { return log_entries.size() >= call.at(1).get<std::size_t>(); });
+    guard.unlock();
+    flush_log(); // for entries that the case does not expect
+    guard.lock();
     return log_entries;
 }
 
@@ -196,6 +192,7 @@ int main(int argc, char **argv) {
     }
     using namespace adapter;
     use_binary_streams();
+    const eventbroker::Logger logger([](auto, std::string_view entry) { add_to_log(std::string(entry)); });
     const Systems systems =
         handles ? Systems{{"event", event_by_handle}}
                 : Systems{{"event", event}, {"message", message}, {"pubsub", pubsub}, {"assign", assign}};

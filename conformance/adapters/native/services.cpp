@@ -336,9 +336,7 @@ const std::map<std::string, Services::Operation> Services::operations = {
     {"start", [](Services &s, const json &call) { return s.start(call); }},
     {"note", [](Services &s, const json &call) { return s.note(call); }},
     {"notes", [](Services &s, const json &call) { return s.notes(call); }},
-    {"log", [](Services &, const json &call) {
- take_given_up();
- return read_log(call); }},
+    {"log", [](Services &, const json &call) { return read_log(call); }},
     {"causes", [](Services &s, const json &call) { return s.causes(call); }},
     {"settle", [](Services &, const json &call) { return settle(call); }},
     {"fail",
