@@ -47,7 +47,7 @@ TEST(Braces, TwoStringsAreNoArgument) {
     EXPECT_TRUE(COMPILES(EventBroker, x.send_many("t", {{"a book", "ann", {{"trace", "abc"}}}})));
     EXPECT_FALSE(COMPILES(EventBroker, x.send("t", {"a", "b"})));
     EXPECT_FALSE(COMPILES(EventBroker, x.send("t", "x", {{"a", "b"}, {}})));
-    EXPECT_FALSE(COMPILES(EventBroker, x.send_with_receipt("t", {{"a", "b"}, "k"})));
+    EXPECT_FALSE(COMPILES(EventBroker, x.send_many("t", {ProducerRecord({"a", "b"}, "k")})));
     EXPECT_TRUE(COMPILES(EventBroker, x.create("t", {"a", "b"})));
     EXPECT_FALSE(COMPILES(EventBroker, x.create("t", {{"a", "b"}})));
     EXPECT_FALSE(COMPILES(EventBroker, x.create("t", {{"a", "b"}, {"c", "d"}})));
@@ -55,6 +55,18 @@ TEST(Braces, TwoStringsAreNoArgument) {
     using Members = std::vector<assign::Member>;
     EXPECT_TRUE(COMPILES(Members, assign::range_assign({{"a", 1}}, x)));
     EXPECT_FALSE(COMPILES(Members, assign::range_assign({{{"a", "b"}, 1}}, x)));
+}
+
+TEST(Braces, TwoStringsAreNoBatch) {
+    EXPECT_FALSE(COMPILES(EventBroker, x.send_many("t", {{"a", "b"}})));
+    EXPECT_FALSE(COMPILES(EventBroker, x.send_many("t", {{std::string("a"), "b"}}, std::nullopt)));
+    EXPECT_FALSE(COMPILES(EventBroker, x.start_send_many("t", {{"a", "b"}})));
+    EXPECT_FALSE(COMPILES(Topic, x.send_many({{"a", "b"}})));
+    EventBroker broker(10);
+    broker.create("t");
+    EXPECT_EQ(broker.send_many("t", {{"a"}}).size(), 1U);
+    EXPECT_EQ(broker.send_many("t", {{"a", "b", "c"}}).size(), 3U);
+    EXPECT_EQ(broker.send_many("t", {{"a", "k"}, {"b", "k"}}).size(), 2U);
 }
 
 TEST(Braces, RecordsMayHaveAnExtraPair) {

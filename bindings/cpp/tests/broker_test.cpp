@@ -7,6 +7,7 @@
 #include <atomic>
 #include <cstdlib>
 #include <filesystem>
+#include <iostream>
 #include <optional>
 #include <random>
 
@@ -64,7 +65,7 @@ void ask_for_unknown_group() {
     EXPECT_TRUE(broker.failures("t", "biling").empty());
 }
 
-/// Makes the library return an entry to this thread.
+/// Makes the library log an entry when the broker closes.
 void lose_a_record() {
     Broker broker = Broker::at("memory:");
     broker.create("t");
@@ -95,8 +96,8 @@ TEST(Logger, GetsOneWarningForARetryAfterTheService) {
         broker.send("t", "x");
         std::optional<HeldRecord> passed_on;
         broker.serve("t", "g", [&](const HeldRecord &record) { passed_on.emplace(record); }).drain();
-        EXPECT_FALSE(passed_on->retry());
-        EXPECT_FALSE(passed_on->reject());
+        EXPECT_FALSE(passed_on->retry_because("late"));
+        EXPECT_FALSE(passed_on->reject_because("late"));
     }
     ASSERT_EQ(lines.size(), 1U);
     EXPECT_EQ(lines[0].find("a record is settled too late: topic=t group=g "), 0U);
@@ -168,6 +169,23 @@ TEST(Logger, EndsIfTheProgramExitsUnderItsLock) {
         std::exit(3);
     };
     EXPECT_EXIT(program(), testing::ExitedWithCode(3), "records were not handled.*\n.*biling");
+}
+
+TEST(Logger, GoesOnIfALineCannotBePrinted) {
+    struct Broken : std::streambuf {
+        int_type overflow(int_type) override { throw 17; }
+    } broken;
+    std::streambuf *const original = std::cerr.rdbuf(&broken);
+    std::cerr.exceptions(std::ios::badbit);
+    int lines = 0;
+    {
+        const Logger logger([&](Level, std::string_view) { throw ++lines; });
+        lose_a_record();
+        lose_a_record();
+    }
+    std::cerr.rdbuf(original);
+    std::cerr.exceptions(std::ios::goodbit);
+    EXPECT_EQ(lines, 2);
 }
 
 TEST(Logger, LeavesToStandardErrorWhatItCannotTake) {

@@ -91,7 +91,10 @@ class Cluster : public testing::Test {
     }
 
     EventBroker connect(std::chrono::milliseconds timeout) const {
-        return retrying([&] { return EventBroker::connect(url, "n", 2, {{}, timeout, 1h}); });
+        AtOptions options{2};
+        options.timeout = timeout;
+        options.lease = 1h;
+        return retrying([&] { return EventBroker::at(url + "/n", options); });
     }
 
     template <typename Call>
@@ -119,7 +122,7 @@ TEST(Connect, Errors) {
     ASSERT_EQ(getsockname(held, reinterpret_cast<sockaddr *>(&address), &size), 0);
     const std::string url = "127.0.0.1:" + std::to_string(ntohs(address.sin_port));
     ConnectOptions options;
-    const auto connect = [&] { return EventBroker::connect(url, "n", 1, options); };
+    const auto connect = [&] { return MessageBroker::connect(url, "n", 1, options); };
     auto cause = unreachable_error("").cause();
     try {
         connect();
@@ -127,7 +130,7 @@ TEST(Connect, Errors) {
         cause = error.cause();
     }
     EXPECT_EQ(cause, unreachable_error::Cause::no_server);
-    EXPECT_TRUE(refuses("url", [&] { return EventBroker::connect(url + "?color=red", "n", 1, options); }));
+    EXPECT_TRUE(refuses("url", [&] { return MessageBroker::connect(url + "?color=red", "n", 1, options); }));
     options.ca = "missing";
     EXPECT_TRUE(refuses("ca", connect));
     options.timeout = 0ms;
@@ -148,22 +151,20 @@ TEST_F(Cluster, ConnectionsShareTheBrokers) {
 TEST_F(Cluster, AConnectionAdoptsTheOptions) {
     const pid_t other = start("EVENTBROKER_REPLICA", "--server", url.c_str(), "--name", "long");
     const std::string payload(5000, 'x');
-    EventBroker::connect(url, "long", 1, {{5000}}).create("t", 2);
-    EventBroker adopting = EventBroker::connect_existing(url, "long");
+    EventBroker::at(url + "/long", {1, 5000}).create("t", 2);
+    EventBroker adopting = EventBroker::at(url + "/long");
     EXPECT_EQ(adopting.publish_many("t", {{0, payload}, {1, payload}}), (std::vector<std::int64_t>{0, 0}));
     EXPECT_EQ(adopting.topic("t").join("g", "m").poll(1).at(0).payload, payload);
-    EXPECT_THROW((void)EventBroker::connect_existing(url, "long", {{4000}}), std::invalid_argument);
+    EXPECT_THROW((void)EventBroker::at(url + "/long", {{}, 4000}), std::invalid_argument);
     adopting.close();
     kill(other, SIGKILL);
     waitpid(other, nullptr, 0);
 }
 
 TEST_F(Cluster, ConnectLogsItsWarning) {
-    std::stringbuf log;
-    std::streambuf *const original = std::cerr.rdbuf(&log);
-    EXPECT_NO_THROW(EventBroker::connect(url + "," + url, "n", 2));
-    std::cerr.rdbuf(original);
-    EXPECT_NE(log.str().find("runs alone"), std::string::npos);
+    testing::internal::CaptureStderr();
+    EXPECT_NO_THROW(EventBroker::at(url + "," + url + "/n"));
+    EXPECT_NE(testing::internal::GetCapturedStderr().find("runs alone"), std::string::npos);
 }
 
 TEST_F(Cluster, AReplacedLogEndsServicesAndLoops) {
@@ -210,7 +211,7 @@ TEST_F(Cluster, AnIdleServiceAndLoopLogAnOutage) {
     const Service service = broker.serve("t", "service", [](const HeldRecord &) {});
     const Records loop = broker.consume("t", "loop");
     const std::string path = folder + "/errors";
-    const int original = dup(STDERR_FILENO); // the library writes the entries of the loop itself
+    const int original = dup(STDERR_FILENO);
     const int file = creat(path.c_str(), 0600);
     dup2(file, STDERR_FILENO);
     const auto logs = [&](const std::string &entry) {
@@ -241,7 +242,7 @@ TEST_F(Cluster, AnIdResolvesTheUnknownOutcomeOfASender) {
     ASSERT_EQ(broker.poll("t", "g", "m", 1).size(), 1U);
     while_silent([&] { EXPECT_THROW(sender.stop(), unknown_outcome_error); });
     EXPECT_TRUE(broker.ack("t", "g", "m", 0, 0)); // publishes the record, unless the stop comes first
-    EXPECT_EQ(broker.send_with_receipt("t", record).offset, 2);
+    EXPECT_EQ(broker.send_many("t", {record}).at(0).offset, 2);
     EXPECT_EQ(broker.inspect("t").sent, 3);
 }
 

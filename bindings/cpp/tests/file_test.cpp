@@ -1,5 +1,6 @@
 // An EventBroker in a file. The cases test its options and backup.
 #include "system.hpp"
+#include "throws.hpp"
 
 #include <eventbroker/event.hpp>
 
@@ -12,7 +13,6 @@
 #include <fstream>
 #include <iostream>
 #include <iterator>
-#include <sstream>
 #include <thread>
 
 using namespace eventbroker;
@@ -24,12 +24,18 @@ void meet_damage(EventBroker &broker, int topic) {
     EXPECT_THROW((void)broker.poll(std::to_string(topic), "g", "m", 1), damaged_error);
 }
 
+/// Returns what the action writes to standard error.
+template <typename Action>
+std::string printed_by(Action action) {
+    testing::internal::CaptureStderr();
+    action();
+    return testing::internal::GetCapturedStderr();
+}
+
 /// Returns how many lines the action writes to standard error. It checks that they begin with a damaged block.
 template <typename Action>
 std::ptrdiff_t printed_lines(Action action) {
-    testing::internal::CaptureStderr();
-    action();
-    const std::string text = testing::internal::GetCapturedStderr();
+    const std::string text = printed_by(action);
     EXPECT_TRUE(text.empty() || text.rfind("eventbroker: a damaged block holds up a partition: ", 0) == 0) << text;
     return std::count(text.begin(), text.end(), '\n');
 }
@@ -40,7 +46,7 @@ class File : public testing::Test {
 
     /// Returns a broker with the topics 0, 1 and so on. Each has a damaged record.
     EventBroker open_damaged(int topics) {
-        EventBroker broker = EventBroker::open(path);
+        EventBroker broker = EventBroker::at(path);
         for (int topic = 0; topic < topics; topic++) {
             broker.create(std::to_string(topic), 1);
             broker.send(std::to_string(topic), "intact");
@@ -52,7 +58,7 @@ class File : public testing::Test {
             bytes.at(at) = 'I';
         }
         std::ofstream(copy, std::ios::binary) << bytes;
-        return EventBroker::open(copy);
+        return EventBroker::at(copy);
     }
 
     const std::string folder = new_folder();
@@ -60,14 +66,24 @@ class File : public testing::Test {
     const std::string copy = folder + "/copy";
 };
 
+TEST_F(File, IsNotCreatedOnRequest) {
+    AtOptions existing;
+    existing.create = false;
+    EXPECT_TRUE(refuses("address", [&] { return EventBroker::at(path, existing); }));
+    EXPECT_FALSE(std::filesystem::exists(path));
+    EXPECT_TRUE(refuses("create", [&] { return EventBroker::at("memory:", existing); }));
+    EventBroker::at(path).create("t");
+    EXPECT_EQ(EventBroker::at(path, existing).topics(), std::vector<std::string>{"t"});
+}
+
 TEST_F(File, BatchesHaveTheLimitOfTheFile) {
-    EventBroker broker = EventBroker::open(path);
+    EventBroker broker = EventBroker::at(path);
     broker.create("t", 1);
     EXPECT_EQ(broker.publish_many("t", {{0, std::string(2000, 'a')}, {0, "b"}}), (std::vector<std::int64_t>{0, 1}));
 }
 
 TEST_F(File, SendersKnowTheirResultAfterClose) {
-    EventBroker broker = EventBroker::open(path, {1});
+    EventBroker broker = EventBroker::at(path, {1});
     broker.create("t", 1);
     broker.join("t", "g", "m");
     broker.send("t", "first");
@@ -76,13 +92,13 @@ TEST_F(File, SendersKnowTheirResultAfterClose) {
     ASSERT_EQ(broker.poll("t", "g", "m", 1).size(), 1U);
     EXPECT_TRUE(broker.ack("t", "g", "m", 0, 0));
     broker.close();
-    EXPECT_EQ(published.stop(), (BrokerPosition{0, 1}));
+    EXPECT_EQ(published.stop().at(0), (Receipt{0, 1, false}));
     EXPECT_THROW(waiting.stop(), closed_error);
-    EXPECT_EQ(EventBroker::open(path).inspect("t").sent, 2);
+    EXPECT_EQ(EventBroker::at(path).inspect("t").sent, 2);
 }
 
 TEST_F(File, OpenWarnsOfUndoneCalls) {
-    EventBroker broker = EventBroker::open(path);
+    EventBroker broker = EventBroker::at(path);
     broker.create("t", 1);
     broker.send("t", "the last call");
     std::ifstream original(path, std::ios::binary);
@@ -91,7 +107,7 @@ TEST_F(File, OpenWarnsOfUndoneCalls) {
     std::ofstream(copy, std::ios::binary) << bytes;
 
     testing::internal::CaptureStderr();
-    EXPECT_NO_THROW((void)EventBroker::open(copy));
+    EXPECT_NO_THROW((void)EventBroker::at(copy));
     EXPECT_NE(testing::internal::GetCapturedStderr().find("incomplete"), std::string::npos);
 }
 
@@ -100,15 +116,19 @@ TEST_F(File, EntriesGoToStandardErrorUnlessTheProgramTakesThem) {
     eb_log log;
     EXPECT_EQ(printed_lines([&] { meet_damage(broker, 0); }), 1);
 
-    EXPECT_EQ(eb_next_log(broker.handle(), 0, &log), 0);
-    std::thread reader([&] { EXPECT_EQ(eb_next_log(broker.handle(), -1, &log), 1); });
+    EXPECT_EQ(eb_next_log(0, &log), 0);
+    std::thread reader([&] {
+        EXPECT_EQ(eb_next_log(-1, &log), 1);
+        eb_log none;
+        EXPECT_EQ(eb_next_log(0, &none), 0); // the entry is logged
+    });
     EXPECT_EQ(printed_lines([&] { meet_damage(broker, 1); }), 0);
     reader.join();
     EXPECT_EQ(log.level, EB_LOG_ERROR);
 
     meet_damage(broker, 2);
-    EXPECT_EQ(printed_lines([&] { EXPECT_EQ(eb_next_log(broker.handle(), 0, nullptr), -1); }), 1);
-    EXPECT_EQ(eb_next_log(broker.handle(), -1, &log), -1);
+    EXPECT_EQ(printed_lines([&] { EXPECT_EQ(eb_next_log(0, nullptr), -1); }), 1);
+    EXPECT_EQ(eb_next_log(-1, &log), -1);
     EXPECT_EQ(printed_lines([&] { meet_damage(broker, 3); }), 1);
 }
 
@@ -116,7 +136,7 @@ TEST_F(File, EntriesThatAreNotTakenGoToStandardError) {
     constexpr int room = 4096;
     EventBroker broker = open_damaged(2);
     eb_log log;
-    EXPECT_EQ(eb_next_log(broker.handle(), 0, &log), 0);
+    EXPECT_EQ(eb_next_log(0, &log), 0);
     const auto overflow = [&] {
         meet_damage(broker, 0);
         for (int group = 1; group < room; group++) {
@@ -126,7 +146,8 @@ TEST_F(File, EntriesThatAreNotTakenGoToStandardError) {
     };
     EXPECT_EQ(printed_lines(overflow), 1);
     EXPECT_EQ(printed_lines([] { eb_report_unhandled(0, nullptr); }), room); // as at the end of the process
-    EXPECT_EQ(eb_next_log(broker.handle(), 0, &log), 0);
+    EXPECT_EQ(eb_next_log(0, &log), 0);
+    eb_next_log(0, nullptr);
 }
 
 #ifndef _WIN32 // which cannot delete an open file
@@ -136,16 +157,6 @@ EventBroker open_and_send(const std::string &path) {
     broker.create("t", 1);
     broker.send("t", "a");
     return broker;
-}
-
-/// Returns what the action writes to std::cerr.
-template <typename Action>
-std::string written_to_cerr(Action action) {
-    std::stringbuf log;
-    std::streambuf *const original = std::cerr.rdbuf(&log);
-    action();
-    std::cerr.rdbuf(original);
-    return log.str();
 }
 
 TEST_F(File, ASendFailsAtOnceIfTheFileIsDeleted) {
@@ -172,11 +183,11 @@ TEST_F(File, CloseThrowsIfTheFileIsGone) {
         EXPECT_EQ(broker.handle(), 0U);
         EXPECT_NO_THROW(broker.close());
     };
-    EXPECT_EQ(written_to_cerr(close_twice).find("may lack"), std::string::npos);
+    EXPECT_EQ(printed_by(close_twice).find("may lack"), std::string::npos);
 }
 
 TEST_F(File, ADestructorPrintsThatTheFileIsGone) {
-    const std::string log = written_to_cerr([&] {
+    const std::string log = printed_by([&] {
         const EventBroker broker = open_and_send(path);
         std::filesystem::remove(path);
     });
@@ -188,7 +199,7 @@ TEST_F(File, ADestructorPrintsThatTheFileIsGone) {
 /// Prints the worst problem of a new file when it is destroyed.
 struct ProblemAtExit {
     ~ProblemAtExit() {
-        std::cerr << "problem: " << EventBroker::open(path).problems().at(0).kind;
+        std::cerr << "problem: " << EventBroker::at(path).problems().at(0).kind;
         std::filesystem::remove_all(folder);
     }
 
@@ -198,11 +209,11 @@ struct ProblemAtExit {
 
 [[noreturn]] void end_three_workers() {
     static const ProblemAtExit file;
-    static EventBroker broker = EventBroker::open(file.path);
+    static EventBroker broker = EventBroker::at(file.path);
     broker.create("t", 1);
     broker.send("t", "bad");
     for (int i = 0; i < 2; i++) {
-        EventBroker other = EventBroker::open(file.path);
+        EventBroker other = EventBroker::at(file.path);
         auto records = other.consume("t", "g");
         (void)records.begin();
     }

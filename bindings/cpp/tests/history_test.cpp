@@ -29,7 +29,7 @@ class Histories : public testing::Test {
         for (const auto time : {1h, 2h}) {
             broker.send("t", "x", to_partition(0, "", {}, Hour(time)));
         }
-        broker.create_group_at("t", "g", Start::end());
+        broker.create_group("t", "g", {}, Start::end());
     }
 
     eventbroker::EventBroker broker{10};
@@ -44,7 +44,7 @@ TEST_F(Histories, AnyTimePointIsAStart) {
 TEST_F(Histories, RefusesWhatOnlyCppCanPass) {
     EXPECT_TRUE(refuses("start", [&] { broker.seek_to("t", "g", Hour::max()); }));
     EXPECT_TRUE(refuses("start", [&] { broker.seek_to("t", "g", Clock::time_point(-1us)); }));
-    EXPECT_TRUE(refuses("start", [&] { broker.create_group_at("t", "new", Hour::min()); }));
+    EXPECT_TRUE(refuses("start", [&] { broker.create_group("t", "new", {}, Hour::min()); }));
     const Hour year_10000(std::chrono::hours(EB_EVENT_START_END / 3'600'000));
     EXPECT_TRUE(refuses("start", [&] { broker.seek_to("t", "g", year_10000); }));
     EXPECT_TRUE(refuses("duration", [&] { broker.retain("t", std::chrono::milliseconds::max(), 1); }));

@@ -1,4 +1,5 @@
 // Ids and delayed records: their spelling in C++, and each way in which a Sender ends. The cases test the rules.
+#include "options.hpp"
 #include "throws.hpp"
 
 #include <eventbroker/event.hpp>
@@ -35,7 +36,7 @@ class Ids : public testing::Test {
 
 TEST_F(Ids, HandlersAndLoopsSeeTheId) {
     make_room();
-    EXPECT_EQ(broker.send_with_receipt("t", order), (Receipt{0, 1, false}));
+    EXPECT_EQ(broker.send_many("t", {order}).at(0), (Receipt{0, 1, false}));
     for (const HeldRecord &record : broker.consume("t", "loop")) {
         EXPECT_EQ(record.attributes.id(), "order-17");
         EXPECT_EQ(record.attributes.headers(), order.headers);
@@ -52,9 +53,9 @@ TEST_F(Ids, RefusesWhatOnlyCppCanPass) {
     const char *null = nullptr;
     EXPECT_TRUE(refuses("id", [&] { order.set_id(null); }));
     EXPECT_TRUE(refuses("id", [&] { broker.cancel("t", null); }));
-    EXPECT_TRUE(refuses("key", [&] { broker.send_with_receipt("t", {"x", null}); }));
-    EXPECT_TRUE(refuses("timeout", [&] { broker.send_with_receipt("t", order, -1ms); }));
-    EXPECT_TRUE(refuses("timeout", [&] { broker.send_many_with_receipts("t", {order}, -1ms); }));
+    EXPECT_TRUE(refuses("key", [&] { broker.send("t", "x", {null}); }));
+    EXPECT_TRUE(refuses("timeout", [&] { broker.send("t", "x", with_id("i", waiting_for(-1ms))); }));
+    EXPECT_TRUE(refuses("timeout", [&] { broker.send_many("t", {order}, -1ms); }));
     EXPECT_TRUE(refuses("window", [&] { broker.set_id_window("t", std::chrono::milliseconds::max()); }));
     EXPECT_TRUE(refuses("after_sequence", [&] { (void)broker.delayed("t", std::nullopt, UINT64_MAX, 1); }));
 }
@@ -62,11 +63,11 @@ TEST_F(Ids, RefusesWhatOnlyCppCanPass) {
 TEST_F(Ids, PrintsAndPagesDelayedRecords) {
     order.time = std::chrono::system_clock::time_point(5s);
     order.set_not_before(std::chrono::system_clock::time_point(7s));
-    const Receipt receipt = broker.send_with_receipt("t", order);
+    const Receipt receipt = broker.send_many("t", {order}).at(0);
     const eventbroker::DelayedRecord last = broker.delayed("t", std::nullopt, 0, 10).at(0);
     EXPECT_TRUE(broker.delayed("t", last.due, last.sequence, 10).empty());
     std::ostringstream out;
-    out << receipt << " " << broker.send_with_receipt("t", order) << " " << last;
+    out << receipt << " " << broker.send_many("t", {order}).at(0) << " " << last;
     EXPECT_EQ(out.str(), R"(Receipt(0, -2) Receipt(0, -2, duplicate) DelayedRecord(ConsumerRecord("t", 0, -2, )"
                          R"("a book", 0, 0, Attributes("ann", [Header("n", "v")], 5000, id="order-17")), due=7000, )"
                          R"(sequence=1))");
@@ -88,9 +89,9 @@ TEST(NotBefore, IsRoundedUp) {
 
 TEST_F(Ids, AStoppedSenderLeavesItsIdFree) {
     Sender sender = broker.start_send_many("t", {order});
-    EXPECT_NE(thrown<eventbroker::full_error>([&] { sender.stop_with_receipts(); }), "");
+    EXPECT_NE(thrown<eventbroker::full_error>([&] { sender.stop(); }), "");
     make_room();
-    EXPECT_EQ(broker.send_with_receipt("t", order), (Receipt{0, 1, false}));
+    EXPECT_EQ(broker.send_many("t", {order}).at(0), (Receipt{0, 1, false}));
 }
 
 TEST_F(Ids, StopReportsARecordThatWasPublishedAfterTheCallerGaveUp) {
@@ -99,22 +100,23 @@ TEST_F(Ids, StopReportsARecordThatWasPublishedAfterTheCallerGaveUp) {
     EXPECT_FALSE(sender.wait_for(0ms));
     make_room();
     broker.close();
-    EXPECT_EQ(sender.stop_with_receipts(), (Receipts{{0, 1, false}}));
-    EXPECT_NE(thrown<eventbroker::closed_error>([&] { first.stop_with_receipts(); }), "");
+    EXPECT_EQ(sender.stop(), (Receipts{{0, 1, false}}));
+    EXPECT_NE(thrown<eventbroker::closed_error>([&] { first.stop(); }), "");
 }
 
 TEST_F(Ids, StopReportsADeletedTopic) {
     Sender sender = broker.start_send_many("t", {order});
     broker.delete_topic("t");
-    EXPECT_TRUE(refuses("topic", [&] { sender.stop_with_receipts(); }));
+    EXPECT_TRUE(refuses("topic", [&] { sender.stop(); }));
 }
 
 TEST_F(Ids, TheSecondOfTwoSendersEndsAsADuplicate) {
     Sender first = broker.start_send_many("t", {order});
-    auto second = std::async(std::launch::async, [&] { return broker.send_with_receipt("t", order, std::nullopt); });
+    auto second = std::async(std::launch::async,
+                             [&] { return broker.send("t", "x", with_id("order-17", waiting_for(std::nullopt))); });
     make_room();
     EXPECT_EQ(second.get(), (Receipt{0, 1, true}));
-    EXPECT_EQ(first.stop_with_receipts(), (Receipts{{0, 1, false}}));
+    EXPECT_EQ(first.stop(), (Receipts{{0, 1, false}}));
 }
 
 TEST_F(Ids, SendingAgainTellsWhatADestroyedSenderDid) {
@@ -123,8 +125,8 @@ TEST_F(Ids, SendingAgainTellsWhatADestroyedSenderDid) {
         const Sender published = broker.start_send_many("t", {order});
         make_room();
     }
-    EXPECT_EQ(broker.send_with_receipt("t", order), (Receipt{0, 1, true}));
-    const auto again = [&] { broker.send_with_receipt("t", ProducerRecord("x").set_id("cancelled")); };
+    EXPECT_EQ(broker.send_many("t", {order}).at(0), (Receipt{0, 1, true}));
+    const auto again = [&] { broker.send("t", "x", with_id("cancelled")); };
     EXPECT_NE(thrown<eventbroker::full_error>(again), "");
 }
 

@@ -112,7 +112,7 @@ TEST(Memory, FailedNextGivesRecordsBack) {
 TEST(Memory, FailedSendHasNoEffect) {
     EventBroker broker(1);
     broker.create("t", 1);
-    const eventbroker::SendOptions options{std::string(900, 'k'), {{"a", "b"}}};
+    const eventbroker::SendOptions options{std::string(900, 'k'), {17, {"a", "b"}}};
     EXPECT_GE(failures_until_success([&] { broker.send("t", "x", options); }), 1);
     eventbroker::Consumer consumer = broker.topic("t").join("g", "m");
     eventbroker::Taken taken;
@@ -130,7 +130,7 @@ TEST(Memory, FailedCallsHideNoReceipt) {
     EXPECT_GE(failures_until_success([&] { broker.send_many("t", records); }), 3);
     eventbroker::Sender sender = broker.start_send_many("t", records);
     std::vector<eventbroker::Receipt> receipts;
-    EXPECT_EQ(failures_until_success([&] { receipts = sender.stop_with_receipts(); }), 2);
+    EXPECT_EQ(failures_until_success([&] { receipts = sender.stop(); }), 2);
     EXPECT_EQ(receipts.at(0), (eventbroker::Receipt{0, 20, true}));
     EXPECT_EQ(receipts.at(1), (eventbroker::Receipt{0, 40, false}));
 }

@@ -130,7 +130,9 @@ TEST(Next, ReturnsLongPayloads) {
     EXPECT_EQ(second.settled, (std::vector<std::int32_t>{1, 1})) << "settled twice because the buffer was too small";
     ASSERT_EQ(second.records.size(), 1U);
     EXPECT_EQ(second.records[0].payload, payload);
-    EXPECT_EQ(broker.dead_letters("t", "g"), std::vector<ConsumerRecord>{first.records[1]});
+    const std::vector<eventbroker::Failure> failures = broker.failures("t", "g");
+    ASSERT_EQ(failures.size(), 1U);
+    EXPECT_EQ(failures[0].record, first.records[1]);
     EXPECT_THROW(consumer.next({}, 1), eventbroker::closed_error);
 }
 

@@ -18,6 +18,11 @@ inline eventbroker::SendOptions waiting_for(std::optional<eventbroker::Duration>
     return options;
 }
 
+inline eventbroker::SendOptions with_id(const std::string &id, eventbroker::SendOptions options = {}) {
+    options.id = id;
+    return options;
+}
+
 inline eventbroker::ServeOptions without_backoff(std::int64_t workers, std::int64_t max_attempts) {
     eventbroker::ServeOptions options{workers};
     options.max_attempts = max_attempts;

@@ -15,9 +15,13 @@ using eventbroker::EventBroker;
 using eventbroker::HeldRecord;
 using eventbroker::Records;
 
-// 0 is no duration, and must not pass as a null reason.
-constexpr auto retries_with_zero = [](auto &record) -> decltype(void(record.retry(0))) {};
+// 0 is no duration.
+constexpr auto retries_with_zero = [](auto &record) -> decltype(void(record.retry_because(0, "why"))) {};
 static_assert(!std::is_invocable_v<decltype(retries_with_zero), HeldRecord &>);
+
+// A time below a millisecond does not compile.
+static_assert(!std::is_assignable_v<decltype(ConsumeOptions::backoff) &, std::chrono::microseconds>);
+static_assert(!std::is_assignable_v<decltype(ConsumeOptions::backoff) &, std::chrono::duration<double>>);
 
 /// A broker whose topic has the records "first" and "second" in one partition.
 EventBroker with_two_records() {
@@ -43,20 +47,20 @@ TEST(Records, HeldRecordSettlesItself) {
     std::optional<HeldRecord> kept;
     for (const HeldRecord &record : broker.consume("t", "g", until_idle())) {
         if (record.payload == "second") {
-            EXPECT_TRUE(record.reject());
+            EXPECT_TRUE(record.reject_because("no"));
         } else if (record.attempt == 1) {
-            EXPECT_TRUE(refuses("rest", [&] { record.retry(-1ms); }));
+            EXPECT_TRUE(refuses("rest", [&] { record.retry_because(-1ms, "later"); }));
             EXPECT_TRUE(refuses("rest", [&] { record.release(25h); }));
             EXPECT_FALSE(record.revoked());
-            EXPECT_TRUE(record.retry({}));
-            EXPECT_TRUE(record.revoked());
+            EXPECT_TRUE(record.retry_because({}, "later"));
+            EXPECT_FALSE(record.revoked());
             kept = record;
-            EXPECT_FALSE(kept->retry());
+            EXPECT_FALSE(kept->retry_because("again"));
         }
     }
     EXPECT_EQ(kept->payload, "first");
     EXPECT_FALSE(kept->ack()) << "the member has left";
-    EXPECT_EQ(broker.dead_letters("t", "g").size(), 1U);
+    EXPECT_EQ(broker.failures("t", "g").size(), 1U);
     broker.close();
     EXPECT_FALSE(kept->ack());
 }
@@ -117,6 +121,17 @@ TEST(Records, EndIfTheBrokerIsClosed) {
 TEST(Records, RefuseValuesThatHaveAMeaningInC) {
     EventBroker broker = with_two_records();
     EXPECT_TRUE(refuses("timeout", [&] { (void)broker.consume("t", "g", until_idle(3, -1ms)); }));
+    EXPECT_TRUE(refuses("max_attempts", [&] { (void)broker.consume("t", "g", until_idle(EB_OFF)); }));
+    using Option = std::optional<eventbroker::Duration> ConsumeOptions::*;
+    const std::pair<const char *, Option> times[] = {{"backoff", &ConsumeOptions::backoff},
+                                                     {"max_backoff", &ConsumeOptions::max_backoff},
+                                                     {"handler_timeout", &ConsumeOptions::handler_timeout},
+                                                     {"retry_for", &ConsumeOptions::retry_for}};
+    for (const auto &[name, option] : times) {
+        ConsumeOptions options;
+        options.*option = std::chrono::milliseconds(EB_OFF);
+        EXPECT_TRUE(refuses(name, [&] { (void)broker.consume("t", "g", options); }));
+    }
     ConsumeOptions nameless;
     nameless.member = "";
     EXPECT_TRUE(refuses("member", [&] { (void)broker.consume("t", "g", nameless); }));

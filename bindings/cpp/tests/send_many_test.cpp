@@ -10,7 +10,6 @@ namespace send_many_test {
 using namespace std::chrono_literals;
 using eventbroker::EventBroker;
 using eventbroker::ProducerRecord;
-using Positions = std::vector<eventbroker::BrokerPosition>;
 using Receipts = std::vector<eventbroker::Receipt>;
 
 /// Returns a broker whose topic has room for one more record, until make_room.
@@ -31,7 +30,7 @@ TEST(SendMany, TakesPayloadsAndRecordsWithKeys) {
     broker.create_group("t", "g");
     EXPECT_EQ(broker.send_many("t", {}), Receipts());
     EXPECT_EQ(broker.send_many("t", {"a", "b"}), (Receipts{{0, 0, false}, {0, 1, false}}));
-    EXPECT_EQ(broker.send_many("t", {{"c", "k"}}), (Receipts{{0, 2, false}}));
+    EXPECT_EQ(broker.send_many("t", {ProducerRecord("c", "k")}), (Receipts{{0, 2, false}}));
     broker.topic("t").send_many({std::string_view("d"), {std::string("e"), "k", {{"n", "v"}}}});
     const std::vector<std::string> payloads{"f"};
     std::vector<ProducerRecord> records(payloads.begin(), payloads.end());
@@ -46,13 +45,34 @@ TEST(SendMany, TakesPayloadsAndRecordsWithKeys) {
     EXPECT_EQ(seen, "a b ck d ekv f 78 ");
 }
 
+TEST(SendMany, KeepsTheHeadersOfEachRecord) {
+    EventBroker broker(100);
+    broker.create("t", 1);
+    std::vector<ProducerRecord> records; // more records and headers than fit on the stack
+    for (std::size_t i = 0; i < 20; ++i) {
+        records.emplace_back("x", "k", std::vector<eventbroker::Header>(i % 4, {"n", std::to_string(i)}));
+    }
+    broker.send_many("t", records);
+    const std::vector<eventbroker::ConsumerRecord> sent = broker.peek("t", "", 0, 0, 100);
+    for (std::size_t i = 0; i < records.size(); ++i) {
+        EXPECT_EQ(sent.at(i).attributes.headers(), records[i].headers);
+    }
+}
+
+TEST(SendMany, AClosedTopicSendsNothing) {
+    EventBroker broker = almost_full();
+    eventbroker::Topic topic = broker.topic("t");
+    topic.close();
+    EXPECT_NE(thrown<eventbroker::closed_error>([&] { topic.send_many({"x"}); }), "");
+}
+
 TEST(SendMany, RefusesWhatOnlyCppCanPass) {
     EventBroker broker = almost_full();
     const char *null = nullptr;
     ProducerRecord huge("x");
     huge.partition = UINT64_MAX;
     EXPECT_TRUE(refuses("records", [&] { broker.send_many("t", {null}); }));
-    EXPECT_TRUE(refuses("records", [&] { broker.send_many("t", {{"x", null}}); }));
+    EXPECT_TRUE(refuses("records", [&] { broker.send_many("t", {ProducerRecord("x", null)}); }));
     EXPECT_TRUE(refuses("records", [&] { broker.send_many("t", {huge}); }));
     EXPECT_TRUE(refuses("timeout", [&] { broker.send_many("t", {"x"}, -1ms); }));
     EXPECT_EQ(broker.publish("t", 0, "x"), 1);
@@ -71,13 +91,13 @@ TEST(SendMany, CancelledSendersPublishNothing) {
     (void)broker.start_send_many("t", {"destroyed", "too"});
     eventbroker::Sender stopped = broker.start_send_many("t", {"stopped", "too"});
     eventbroker::Sender sender = broker.start_send_many("t", {"a", "b"});
-    EXPECT_NE(thrown<eventbroker::full_error>([&] { stopped.stop_many(); }), "");
-    EXPECT_NE(thrown<eventbroker::closed_error>([&] { stopped.stop_many(); }), "");
+    EXPECT_NE(thrown<eventbroker::full_error>([&] { stopped.stop(); }), "");
+    EXPECT_NE(thrown<eventbroker::closed_error>([&] { stopped.stop(); }), "");
     EXPECT_FALSE(sender.wait_for(1ms));
     make_room(broker);
     EXPECT_TRUE(sender.wait_for(0ms));
     stopped = std::move(sender);
-    EXPECT_EQ(stopped.stop_many(), (Positions{{0, 1}, {0, 2}}));
+    EXPECT_EQ(stopped.stop(), (Receipts{{0, 1, false}, {0, 2, false}}));
     EXPECT_EQ(broker.poll("t", "g", "m", 1).at(0).payload, "a");
 }
 

@@ -13,7 +13,6 @@ namespace {
 
 using eventbroker::Attributes;
 using eventbroker::BrokerOptions;
-using eventbroker::BrokerPosition;
 using eventbroker::EventBroker;
 using eventbroker::full_error;
 using eventbroker::Header;
@@ -55,7 +54,7 @@ TEST(Send, AttributesComeWithTheRecord) {
     const eventbroker::ConsumerRecord record = consumer.next({}, 1).records.at(0);
     expect_attributes(record.attributes);
     consumer.next({{record, eventbroker::Outcome::reject}}, 0);
-    EXPECT_EQ(broker.dead_letters("t", "g").at(0), record);
+    EXPECT_EQ(broker.failures("t", "g").at(0).record, record);
     broker.join("t", "poll", "m");
     EXPECT_EQ(broker.poll("t", "poll", "m", 1).at(0).payload, "x");
 }
@@ -150,15 +149,15 @@ TEST(Send, CancelledSendersPublishNothing) {
     const auto first = consumer.next({}, 1).records;
     EXPECT_EQ(consumer.next({first.at(0)}, 1).records.at(0).attributes.key(), "k");
     EXPECT_TRUE(second.wait_for(0ms));
-    EXPECT_EQ(second.stop(), (BrokerPosition{0, 1}));
+    EXPECT_EQ(second.stop().at(0), (Receipt{0, 1, false}));
 }
 
 TEST(Send, SendersTakeAnId) {
     EventBroker broker = with_topic(10, 1);
     SendOptions options = waiting_for(std::nullopt);
     options.id = "order-17";
-    EXPECT_EQ(broker.start_send("t", "x", options).stop_with_receipts().at(0), (Receipt{0, 0, false}));
-    EXPECT_EQ(broker.start_send("t", "x", options).stop_with_receipts().at(0), (Receipt{0, 0, true}));
+    EXPECT_EQ(broker.start_send("t", "x", options).stop().at(0), (Receipt{0, 0, false}));
+    EXPECT_EQ(broker.start_send("t", "x", options).stop().at(0), (Receipt{0, 0, true}));
 }
 
 TEST(Send, SendersDoNotWaitForTheDelay) {
@@ -167,7 +166,7 @@ TEST(Send, SendersDoNotWaitForTheDelay) {
     options.delay = 1h;
     eventbroker::Sender sender = broker.start_send("t", "x", options);
     EXPECT_TRUE(sender.wait_for(0ms));
-    EXPECT_EQ(sender.stop().offset, eventbroker::delayed_offset);
+    EXPECT_EQ(sender.stop().at(0).offset, eventbroker::delayed_offset);
 }
 
 static_assert(!std::is_constructible_v<decltype(SendOptions::key), const char *, const char *>, "a header is no key");
@@ -212,11 +211,11 @@ TEST(Send, PrintsAttributes) {
         std::ostringstream out;
         out << record;
         EXPECT_EQ(out.str(), R"(HeldRecord("t", 0, 0, "x", 1, Attributes("k", [Header("a", "b")], 946684800000)))");
-        EXPECT_TRUE(record.reject());
+        EXPECT_TRUE(record.reject_because("no"));
         break;
     }
     std::ostringstream out;
-    out << broker.dead_letters("t", "g").at(0);
+    out << broker.failures("t", "g").at(0).record;
     EXPECT_EQ(out.str(), R"(ConsumerRecord("t", 0, 0, "x", 1, 1, Attributes("k", [Header("a", "b")], 946684800000)))");
 }
 

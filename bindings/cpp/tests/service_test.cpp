@@ -50,7 +50,7 @@ TEST(Service, DrainThrowsWhyTheServiceHasFailed) {
 
 TEST(Service, DrainThrowsIfRecordsAreLeft) {
     EventBroker broker = with_records(1);
-    Service service = broker.serve("t", "g", [](const HeldRecord &record) { record.retry(1h); });
+    Service service = broker.serve("t", "g", [](const HeldRecord &record) { record.retry_because(1h, "later"); });
     static_assert(std::is_void_v<decltype(service.drain())>);
     EXPECT_THROW(service.drain(1ms), eventbroker::timed_out_error);
     EXPECT_FALSE(service.running());
@@ -141,23 +141,16 @@ TEST(Service, SettlesTheRecordAsTheHandlerEnds) {
     EXPECT_TRUE(broker.describe("t").groups.at(0).members.empty());
 }
 
-TEST(Service, CountsAFailureThatCannotBePrinted) {
+TEST(Service, CountsAFailureWithoutAText) {
     struct Nameless : std::exception {
         const char *what() const noexcept override { return nullptr; }
     };
-    struct Broken : std::streambuf {
-        int_type overflow(int_type) override { throw 17; }
-    } broken;
     EventBroker broker = with_records(1);
-    std::streambuf *const original = std::cerr.rdbuf(&broken);
-    std::cerr.exceptions(std::ios::badbit);
     broker
         .serve(
             "t", "g", [](const HeldRecord &) { throw Nameless(); }, without_backoff(1, 2))
         .drain();
-    std::cerr.rdbuf(original);
-    std::cerr.exceptions(std::ios::goodbit);
-    EXPECT_EQ(broker.dead_letters("t", "g").at(0).attempt, 2);
+    EXPECT_EQ(broker.failures("t", "g").at(0).record.attempt, 2);
 }
 
 TEST(Service, GoesOnIfACallbackEndsItsThread) {
@@ -180,30 +173,21 @@ TEST(Service, GoesOnIfACallbackEndsItsThread) {
     EXPECT_EQ(revoked, 1);
 }
 
-TEST(Service, DrainsInACallback) {
+TEST(Service, StopsInACallbackWithoutWaitingForTheHandlers) {
     EventBroker broker = with_records(1);
-    Event created;
-    Event drained;
+    Event created, began, stopped;
     std::optional<Service> service;
     ServeOptions options;
     options.on_assigned = [&](const auto &) {
-        created.wait();
-        EXPECT_EQ(broker.publish("t", 0, "late"), 1);
-        service->drain();
-        EXPECT_NO_THROW(broker.wait_idle("t", "g", 0ms));
-        drained.set();
+        created.wait(), began.wait();
+        EXPECT_TRUE(service->stop().empty());
+        stopped.set();
     };
     service = broker.serve(
-        "t", "g",
-        [](const HeldRecord &record) {
-            if (record.attempt == 1) {
-                record.retry(20ms);
-            }
-        },
-        options);
+        "t", "g", [&](const HeldRecord &) { began.set(), stopped.wait(); }, options);
     created.set();
-    drained.wait();
-    service->close();
+    service->wait(hang_limit);
+    EXPECT_NO_THROW(broker.wait_idle("t", "g", 0ms));
 }
 
 TEST(Service, LateRecordsOutliveIt) {

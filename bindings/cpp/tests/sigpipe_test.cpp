@@ -1,7 +1,7 @@
 // The binding's log raises no SIGPIPE if standard error is a pipe without a reader.
 #ifdef __linux__
 
-#include <eventbroker/event.hpp>
+#include <eventbroker/broker.hpp>
 #include <gtest/gtest.h>
 
 #include <unistd.h>
@@ -40,7 +40,7 @@ bool is_pending() {
     return sigismember(&set, SIGPIPE) == 1;
 }
 
-/// Returns a broker that prints a warning when it is destroyed.
+/// Returns a broker that logs a warning when it is destroyed.
 eventbroker::EventBroker with_unhandled_record() {
     auto broker = eventbroker::EventBroker::at("memory:");
     broker.create("t", 1);
@@ -49,12 +49,12 @@ eventbroker::EventBroker with_unhandled_record() {
     return broker;
 }
 
-/// Expects that the test returns true in a new process, and that a write to std::cerr has failed.
+/// Expects that the test returns true in a new process.
 void expect_with_broken_pipe(bool (*test)()) {
     GTEST_FLAG_SET(death_test_style, "threadsafe"); // with exec(), because the library does not survive a fork
     const auto program = [test] {
         break_standard_error();
-        std::exit(test() && std::cerr.bad() ? 0 : 1);
+        std::exit(test() ? 0 : 1);
     };
     EXPECT_EXIT(program(), testing::ExitedWithCode(0), "");
 }
@@ -73,11 +73,27 @@ TEST(Sigpipe, AWorkerGoesOnAfterItsWarning) {
     });
 }
 
+/// Prints a line like a Logger whose function has failed, and reports whether the write has failed.
+bool fails_to_print() {
+    eventbroker::detail::print_entry({});
+    return std::cerr.bad();
+}
+
+TEST(Sigpipe, ALoggerGoesOnAfterItsFailure) {
+    expect_with_broken_pipe([] {
+        {
+            const eventbroker::Logger logger([](auto, auto) { throw std::runtime_error("the log is full"); });
+            with_unhandled_record();
+        }
+        return std::cerr.bad();
+    });
+}
+
 TEST(Sigpipe, StaysUnblocked) {
     expect_with_broken_pipe([] {
         mask_sigpipe(SIG_UNBLOCK);
         with_unhandled_record();
-        return !is_blocked();
+        return fails_to_print() && !is_blocked();
     });
 }
 
@@ -85,7 +101,7 @@ TEST(Sigpipe, StaysBlockedAndIsNotPending) {
     expect_with_broken_pipe([] {
         mask_sigpipe(SIG_BLOCK);
         with_unhandled_record();
-        return is_blocked() && !is_pending();
+        return fails_to_print() && is_blocked() && !is_pending();
     });
 }
 
@@ -94,7 +110,7 @@ TEST(Sigpipe, StaysPending) {
         mask_sigpipe(SIG_BLOCK);
         std::raise(SIGPIPE);
         with_unhandled_record();
-        return is_blocked() && is_pending();
+        return fails_to_print() && is_blocked() && is_pending();
     });
 }
 

@@ -9,7 +9,6 @@
 #include <eventbroker/pubsub.hpp>
 
 #include <algorithm>
-#include <iostream>
 #include <sstream>
 #include <utility>
 
@@ -25,6 +24,8 @@ std::string noted;            // what the last stub has got
 int64_t answer = EB_OK;       // what the stubs return
 int64_t close_answer = EB_OK; // what the next eb_event_close returns
 eb_event_service_options last_service{};
+bool is_log_behind = false;
+thread_local int64_t log_wait = 0; // the sum of the timeouts of eb_write_log
 
 template <typename... Parts>
 int64_t note(const Parts &...parts) {
@@ -41,7 +42,7 @@ int64_t note_connection(std::string_view url, std::string_view name, int64_t num
                 " kafka_limits=", o.kafka_limits, " max_bytes=", o.max_bytes, " timeout=", o.timeout,
                 " lease=", o.lease, " credentials=", view(o.credentials, o.credentials_len),
                 " ca=", view(o.ca, o.ca_len), " certificate=", view(o.certificate, o.certificate_len),
-                " key=", view(o.key, o.key_len), " log=", o.log != nullptr);
+                " key=", view(o.key, o.key_len));
 }
 
 } // namespace
@@ -49,10 +50,6 @@ int64_t note_connection(std::string_view url, std::string_view name, int64_t num
 extern "C" {
 
 int64_t eb_last_cause() { return EB_CAUSE_DENIED; }
-
-int64_t eb_event_open(const char *path, int64_t path_len, const eb_file_options *o, eb_event_options *, uint64_t *) {
-    return note(view(path, path_len), " sync=", o->sync, " timeout=", o->timeout, " log=", o->log != nullptr);
-}
 
 /// Closes the real broker, and then fails like a file if a test has asked for that.
 int64_t eb_event_close(uint64_t broker) {
@@ -66,23 +63,12 @@ int64_t eb_event_at(const char *address, int64_t address_len, const eb_at_option
     return note(view(address, address_len), " sync=", o->sync, " timeout=", o->timeout, " lease=", o->lease,
                 " credentials=", view(o->credentials, o->credentials_len), " ca=", view(o->ca, o->ca_len),
                 " certificate=", view(o->certificate, o->certificate_len), " key=", view(o->key, o->key_len),
-                " log=", o->log != nullptr);
-}
-
-int64_t eb_event_connect(const char *url, int64_t url_len, const char *name, int64_t name_len, int64_t capacity,
-                         const eb_connect_options *options, uint64_t *) {
-    return note_connection(view(url, url_len), view(name, name_len), capacity, *options);
+                " no_create=", o->no_create);
 }
 
 int64_t eb_message_connect(const char *url, int64_t url_len, const char *name, int64_t name_len, int64_t max_attempts,
                            const eb_connect_options *options, uint64_t *) {
     return note_connection(view(url, url_len), view(name, name_len), max_attempts, *options);
-}
-
-int64_t eb_event_connect_existing(const char *url, int64_t url_len, const char *name, int64_t name_len,
-                                  const eb_connect_options *options, eb_event_options *adopted, uint64_t *) {
-    adopted->max_payload = 2000;
-    return note_connection(view(url, url_len), view(name, name_len), 0, *options);
 }
 
 int64_t eb_message_connect_existing(const char *url, int64_t url_len, const char *name, int64_t name_len,
@@ -94,38 +80,34 @@ int64_t eb_event_publish_many(uint64_t, const char *, int64_t, const void *, int
     return note("count=", count);
 }
 
-int64_t eb_event_send_later(uint64_t, const char *, int64_t, int64_t, const char *, int64_t, const char *, int64_t,
-                            int64_t, int64_t, int64_t timeout, int64_t *) {
+int64_t eb_event_send(uint64_t, const char *, int64_t, const char *, int64_t, const eb_event_send_options *,
+                      int64_t timeout, eb_event_receipt *) {
     return note("send ", timeout);
 }
 
-int64_t eb_event_send_record(uint64_t, const char *, int64_t, const void *record, int64_t, int64_t timeout,
-                             eb_event_receipt *) {
-    return note("send_record ", timeout, " partition=", *static_cast<const int64_t *>(record));
-}
-
-int64_t eb_event_topic_send_record(uint64_t, const void *, int64_t, int64_t timeout, eb_event_receipt *) {
-    return note("topic send_record ", timeout);
-}
-
-int64_t eb_event_send_records(uint64_t, const char *, int64_t, const void *, int64_t, int64_t count, int64_t timeout,
-                              eb_event_receipt *receipts) {
+int64_t eb_event_send_many(uint64_t, const char *, int64_t, const eb_event_producer_record *, int64_t count,
+                           int64_t timeout, eb_event_receipt *receipts) {
     std::fill_n(receipts, count, eb_event_receipt{});
-    return note("send_records ", timeout);
-}
-
-int64_t eb_event_topic_send_records(uint64_t, const void *, int64_t, int64_t count, int64_t timeout,
-                                    eb_event_receipt *receipts) {
-    std::fill_n(receipts, count, eb_event_receipt{});
-    return note("topic send_records ", timeout);
+    return note("send_many ", timeout);
 }
 
 /// Also starts a real sender.
-int64_t eb_event_sender_records(uint64_t broker, const char *topic, int64_t topic_len, const void *records,
-                                int64_t records_len, int64_t count, int64_t timeout, uint64_t *sender) {
-    note("sender_records ", timeout);
-    const auto real = reinterpret_cast<decltype(&eb_event_sender_records)>(library_function("eb_event_sender_records"));
-    return real(broker, topic, topic_len, records, records_len, count, timeout, sender);
+int64_t eb_event_start_send(uint64_t broker, const char *topic, int64_t topic_len, const char *payload,
+                            int64_t payload_len, const eb_event_send_options *options, int64_t timeout,
+                            uint64_t *sender) {
+    note("start_send ", timeout);
+    const auto real = reinterpret_cast<decltype(&eb_event_start_send)>(library_function("eb_event_start_send"));
+    return real(broker, topic, topic_len, payload, payload_len, options, timeout, sender);
+}
+
+/// Also starts a real sender.
+int64_t eb_event_start_send_many(uint64_t broker, const char *topic, int64_t topic_len,
+                                 const eb_event_producer_record *records, int64_t count, int64_t timeout,
+                                 uint64_t *sender) {
+    note("start_send_many ", timeout);
+    const auto real =
+        reinterpret_cast<decltype(&eb_event_start_send_many)>(library_function("eb_event_start_send_many"));
+    return real(broker, topic, topic_len, records, count, timeout, sender);
 }
 
 int64_t eb_event_sender_wait(uint64_t, int64_t timeout) { return note("sender ", timeout); }
@@ -157,6 +139,13 @@ int64_t eb_event_service_waiter(uint64_t, uint64_t, int64_t, int64_t timeout, ui
 }
 
 int64_t eb_event_waiter_wait(uint64_t, int64_t, eb_log *) { return EB_OK; }
+
+/// Also writes to the real log.
+int64_t eb_write_log(const eb_log *entry, int64_t timeout) {
+    log_wait += timeout;
+    reinterpret_cast<decltype(&eb_write_log)>(library_function("eb_write_log"))(entry, timeout);
+    return is_log_behind ? 0 : 1;
+}
 
 /// Creates a real broker, but with the default options.
 int64_t eb_pubsub_new(const eb_pubsub_options *o, uint64_t *broker) {
@@ -193,7 +182,7 @@ template <typename Error>
 void expect_error(int64_t status) {
     SCOPED_TRACE(status);
     answer = status;
-    EXPECT_NE(thrown<Error>([] { (void)EventBroker::open("path"); }), "");
+    EXPECT_NE(thrown<Error>([] { (void)EventBroker::at("path"); }), "");
 }
 
 TEST_F(Stub, Errors) {
@@ -218,18 +207,30 @@ TEST_F(Stub, CloseThrows) {
 }
 
 TEST_F(Stub, ADestructorPrintsTheErrorOfClose) {
-    std::stringbuf log;
-    std::streambuf *const original = std::cerr.rdbuf(&log);
+    testing::internal::CaptureStderr();
     close_answer = EB_STORAGE;
     (void)EventBroker(1);
-    std::cerr.rdbuf(original);
-    EXPECT_EQ(log.str(), "eventbroker: " + detail::message(EB_STORAGE) + "\n");
+    EXPECT_EQ(testing::internal::GetCapturedStderr(), "eventbroker: " + detail::message(EB_STORAGE) + "\n");
+}
+
+TEST_F(Stub, ClosingWaitsForTheLoggerUnlessItIsBehind) {
+    const auto wait_of = [](auto closed) {
+        log_wait = 0;
+        closed.close();
+        return log_wait;
+    };
+    EXPECT_EQ(wait_of(PubSub()), 10);
+    is_log_behind = true;
+    EXPECT_EQ(wait_of(EventBroker(1)), 10);
+    EXPECT_EQ(wait_of(EventBroker(1)), 0);
+    is_log_behind = false;
+    EXPECT_EQ(wait_of(EventBroker(1)), 10);
 }
 
 TEST_F(Stub, UnreachableHasACause) {
     answer = EB_UNREACHABLE;
     try {
-        (void)EventBroker::connect("url", "name", 1);
+        (void)EventBroker::at("path");
         ADD_FAILURE() << "threw nothing";
     } catch (const unreachable_error &error) {
         EXPECT_EQ(error.cause(), unreachable_error::Cause::denied);
@@ -242,33 +243,20 @@ TEST_F(Stub, ErrorNamesTheArgument) {
 }
 
 TEST_F(Stub, At) {
-    EXPECT_NOTED(
-        EventBroker::at("path", {{}, {}, {}, {}, true, false, 7s, 8s, "a.creds", "ca.pem", "cert.pem", "my-key.pem"}),
-        "path sync=1 timeout=7000 lease=8000 credentials=a.creds ca=ca.pem certificate=cert.pem key=my-key.pem log=1");
-    EXPECT_NOTED(EventBroker::at("path"), "path sync=2 timeout=0 lease=0 credentials= ca= certificate= key= log=1");
-}
-
-TEST_F(Stub, Open) {
-    FileOptions options;
-    options.sync = true;
-    options.timeout = 7s;
-    EXPECT_NOTED(EventBroker::open("path", options), "path sync=1 timeout=7000 log=1");
-    EXPECT_NOTED(EventBroker::open("path"), "path sync=2 timeout=30000 log=1");
+    const AtOptions all{{}, {}, {}, {}, true, false, 7s, 8s, "a.creds", "ca.pem", "cert.pem", "my-key.pem", false};
+    EXPECT_NOTED(EventBroker::at("path", all), "path sync=1 timeout=7000 lease=8000 credentials=a.creds ca=ca.pem "
+                                               "certificate=cert.pem key=my-key.pem no_create=1");
+    EXPECT_NOTED(EventBroker::at("path"),
+                 "path sync=2 timeout=0 lease=0 credentials= ca= certificate= key= no_create=0");
 }
 
 TEST_F(Stub, SyncOff) {
-    FileOptions options;
+    const std::string rest = " timeout=0 lease=0 credentials= ca= certificate= key= no_create=0";
+    AtOptions options;
     options.sync_sends = false;
-    EXPECT_NOTED(EventBroker::open("path", options), "path sync=-1 timeout=30000 log=1");
+    EXPECT_NOTED(EventBroker::at("path", options), "path sync=-1" + rest);
     options.sync = true;
-    EXPECT_NOTED(EventBroker::open("path", options), "path sync=1 timeout=30000 log=1");
-
-    AtOptions at;
-    at.sync_sends = false;
-    EXPECT_NOTED(EventBroker::at("path", at),
-                 "path sync=-1 timeout=0 lease=0 credentials= ca= certificate= key= log=1");
-    at.sync = true;
-    EXPECT_NOTED(EventBroker::at("path", at), "path sync=1 timeout=0 lease=0 credentials= ca= certificate= key= log=1");
+    EXPECT_NOTED(EventBroker::at("path", options), "path sync=1" + rest);
 }
 
 TEST_F(Stub, NoPrefetchByDefault) {
@@ -279,8 +267,8 @@ TEST_F(Stub, NoPrefetchByDefault) {
 /// Returns which of max_attempts, jitter and order the last service has left to the library.
 std::string omitted() {
     const eb_event_service_options &o = last_service;
-    return std::string((o.flags & EB_EVENT_DEFAULT_ATTEMPTS) != 0 ? "max_attempts " : "") +
-           (o.jitter == 0 && (o.flags & EB_EVENT_NO_JITTER) == 0 ? "jitter " : "") + (o.order == 0 ? "order " : "");
+    return std::string(o.max_attempts == 0 ? "max_attempts " : "") + (o.jitter == 0 ? "jitter " : "") +
+           (o.order == 0 ? "order " : "");
 }
 
 TEST_F(Stub, OmittedAndGiven) {
@@ -291,20 +279,21 @@ TEST_F(Stub, OmittedAndGiven) {
     options.order = Order::partition;
     EXPECT_EQ(((void)broker.consume("t", "g", options), omitted()), "");
     EXPECT_EQ(last_service.max_attempts, 3);
+    options.max_attempts = 0;
+    (void)broker.consume("t", "g", options);
+    EXPECT_EQ(last_service.max_attempts, EB_OFF);
 }
 
 TEST_F(Stub, Connect) {
-    const ConnectOptions options{{500, true, false}, 7s, 8s, "a.creds", "ca.pem", "cert.pem", "key.pem"};
+    const ConnectOptions options{{500, true, false, 600}, 7s, 8s, "a.creds", "ca.pem", "cert.pem", "key.pem"};
     const char *given = "url name 4 max_payload=500 binary=1 kafka_limits=0 max_bytes=600 timeout=7000 lease=8000 "
-                        "credentials=a.creds ca=ca.pem certificate=cert.pem key=key.pem log=1";
-    EXPECT_NOTED(EventBroker::connect_with("url", "name", 4, options, 600), given);
-    EXPECT_NOTED(MessageBroker::connect_with("url", "name", 4, options, 600), given);
+                        "credentials=a.creds ca=ca.pem certificate=cert.pem key=key.pem";
+    EXPECT_NOTED(MessageBroker::connect("url", "name", 4, options), given);
 
     ConnectOptions kafka;
     kafka.kafka_limits = true;
     const char *defaults = "url name 4 max_payload=1024 binary=0 kafka_limits=1 max_bytes=0 timeout=30000 lease=10000 "
-                           "credentials= ca= certificate= key= log=1";
-    EXPECT_NOTED(EventBroker::connect("url", "name", 4, kafka), defaults);
+                           "credentials= ca= certificate= key=";
     EXPECT_NOTED(MessageBroker::connect("url", "name", 4, kafka), defaults);
 }
 
@@ -312,8 +301,7 @@ TEST_F(Stub, ConnectExisting) {
     ConnectOptions options;
     options.lease = 8s;
     const char *given = "url name 0 max_payload=0 binary=0 kafka_limits=0 max_bytes=0 timeout=30000 lease=8000 "
-                        "credentials= ca= certificate= key= log=1";
-    EXPECT_NOTED(EventBroker::connect_existing("url", "name", options), given);
+                        "credentials= ca= certificate= key=";
     EXPECT_NOTED(MessageBroker::connect_existing("url", "name", options), given);
 }
 
@@ -325,12 +313,8 @@ TEST_F(Stub, ZeroIsNotTheDefault) {
     ConsumeOptions no_time;
     no_time.retry_for = 0s;
     EXPECT_TRUE(refuses("retry_for", [&] { (void)broker.consume("t", "g", no_time); }));
-    FileOptions impatient;
-    impatient.timeout = 0s;
-    EXPECT_TRUE(refuses("timeout", [&] { (void)EventBroker::open("path", impatient); }));
-    EXPECT_TRUE(refuses("capacity_per_partition", [] { (void)EventBroker::open("path", {0}); }));
-    EXPECT_TRUE(refuses("timeout", [] { (void)EventBroker::connect("url", "name", 1, {{}, 0s, 8s}); }));
-    EXPECT_TRUE(refuses("lease", [] { (void)EventBroker::connect("url", "name", 1, {{}, 7s, 0s}); }));
+    EXPECT_TRUE(refuses("timeout", [] { (void)MessageBroker::connect("url", "name", 1, {{}, 0s, 8s}); }));
+    EXPECT_TRUE(refuses("lease", [] { (void)MessageBroker::connect("url", "name", 1, {{}, 7s, 0s}); }));
 }
 
 TEST_F(Stub, ZeroMeansNoLimitAndNoBackoff) {
@@ -338,7 +322,7 @@ TEST_F(Stub, ZeroMeansNoLimitAndNoBackoff) {
     int attempt = 0;
     for (const HeldRecord &record : broker.consume("t", "g", until_idle(0))) {
         attempt = record.attempt;
-        EXPECT_TRUE(attempt < 5 ? record.retry() : record.ack());
+        EXPECT_TRUE(attempt < 5 ? record.retry_because("again") : record.ack());
     }
     EXPECT_EQ(attempt, 5);
 }
@@ -353,8 +337,6 @@ TEST_F(Stub, NullInABatch) {
 TEST_F(Stub, PayloadLimit) {
     const std::string payload(2000, 'x');
     const std::vector<BrokerMessage> messages{{0, payload}, {0, payload}};
-    EXPECT_NOTED(EventBroker::connect("url", "name", 1, {{2000}}).publish_many("t", messages), "count=2");
-    EXPECT_NOTED(EventBroker::connect_existing("url", "name").publish_many("t", messages), "count=2");
     EXPECT_NOTED(EventBroker::at("path").publish_many("t", messages), "count=2");
 }
 
@@ -363,10 +345,12 @@ TEST_F(Stub, Timeouts) {
     patient.timeout = std::nullopt;
     EXPECT_NOTED(broker.send("t", "x"), "send 0");
     EXPECT_NOTED(broker.send("t", "x", patient), "send -1");
-    EXPECT_NOTED(broker.send_many("t", {"x"}), "send_records 0");
-    EXPECT_NOTED(broker.send_many("t", {"x"}, 7s), "send_records 7000");
-    EXPECT_NOTED(broker.send_many("t", {"x"}, std::nullopt), "send_records -1");
-    EXPECT_NOTED(broker.topic("t").send_many({"x"}), "topic send_records 0");
+    EXPECT_NOTED(broker.send_many("t", {"x"}), "send_many 0");
+    EXPECT_NOTED(broker.send_many("t", {"x"}, 7s), "send_many 7000");
+    EXPECT_NOTED(broker.send_many("t", {"x"}, std::nullopt), "send_many -1");
+    EXPECT_NOTED(broker.topic("t").send_many({"x"}), "send_many 0");
+    EXPECT_NOTED(broker.start_send("t", "x"), "start_send -1");
+    EXPECT_NOTED(broker.start_send_many("t", {"x"}), "start_send_many -1");
     EXPECT_NOTED(broker.topic("t").consumer("g", "m").next({}, 1), "next -1");
     EXPECT_NOTED(broker.wait_idle("t", "g"), "wait_idle 10000");
     EXPECT_NOTED(broker.wait_idle("t", "g", 7s), "wait_idle 7000");
@@ -375,26 +359,10 @@ TEST_F(Stub, Timeouts) {
     EXPECT_NOTED(PubSub().wait_idle(7s), "pubsub wait_idle 7000");
 }
 
-TEST_F(Stub, TimeoutsWithReceipts) {
-    Topic topic = broker.topic("t");
-    EXPECT_NOTED(broker.send_with_receipt("t", "x"), "send_record 0 partition=-1");
-    EXPECT_NOTED(broker.send_with_receipt("t", "x", 7s), "send_record 7000 partition=-1");
-    EXPECT_NOTED(topic.send_with_receipt("x"), "topic send_record 0");
-    EXPECT_NOTED(topic.send_with_receipt("x", 7s), "topic send_record 7000");
-    EXPECT_NOTED(broker.send_many_with_receipts("t", {"x"}), "send_records 0");
-    EXPECT_NOTED(broker.send_many_with_receipts("t", {"x"}, 7s), "send_records 7000");
-    EXPECT_NOTED(topic.send_many_with_receipts({"x"}), "topic send_records 0");
-    EXPECT_NOTED(topic.send_many_with_receipts({"x"}, 7s), "topic send_records 7000");
-    SendOptions with_id = waiting_for(7s);
-    with_id.id = "i";
-    EXPECT_NOTED(topic.send("x", with_id), "topic send_record 7000");
-    EXPECT_NOTED(broker.start_send_many("t", {"x"}), "sender_records -1");
-}
-
 TEST_F(Stub, StopWithReceipts) {
     ProducerRecord record("a");
     record.set_id("i").partition = 2;
-    EXPECT_EQ(broker.start_send_many("t", {record, record}).stop_with_receipts(),
+    EXPECT_EQ(broker.start_send_many("t", {record, record}).stop(),
               (std::vector<Receipt>{{2, 0, false}, {2, 0, true}}));
 }
 
@@ -410,9 +378,9 @@ TEST_F(Stub, SenderWaits) {
 TEST_F(Stub, StartSend) {
     const auto before = system_clock::now() - 1h;
     EXPECT_TRUE(refuses("timeout", [&] { return broker.start_send("t", "x", waiting_for(1ms)); }));
-    EXPECT_EQ(broker.start_send("t", "a", to_partition(2)).stop(), (BrokerPosition{2, 0}));
-    EXPECT_EQ(broker.start_send("t", "b", to_partition(2, "k")).stop(), (BrokerPosition{2, 1}));
-    EXPECT_EQ(broker.start_send("t", "c", to_partition(2, "", {{"n", "v"}})).stop(), (BrokerPosition{2, 2}));
+    EXPECT_EQ(broker.start_send("t", "a", to_partition(2)).stop().at(0), (Receipt{2, 0, false}));
+    EXPECT_EQ(broker.start_send("t", "b", to_partition(2, "k")).stop().at(0), (Receipt{2, 1, false}));
+    EXPECT_EQ(broker.start_send("t", "c", to_partition(2, "", {{"n", "v"}})).stop().at(0), (Receipt{2, 2, false}));
     const std::vector<ConsumerRecord> records = records_of(2);
     EXPECT_EQ(records.at(0).payload, "a");
     EXPECT_EQ(records.at(1).attributes.key(), "k");
@@ -436,7 +404,7 @@ TEST_F(Stub, StartSendDelays) {
     const auto before = system_clock::now();
     SendOptions after;
     after.delay = 2h;
-    EXPECT_EQ(broker.start_send("t", "x", after).stop().offset, delayed_offset);
+    EXPECT_EQ(broker.start_send("t", "x", after).stop().at(0).offset, delayed_offset);
     EXPECT_GT(system_clock::time_point(broker.details("t").next_due), before + 1h);
     SendOptions until;
     until.not_before = system_clock::time_point(5s - 999us);
@@ -448,7 +416,10 @@ TEST_F(Stub, StartSendMany) {
     const auto before = system_clock::now() - 1h;
     ProducerRecord record("a", "k", {{"n", "v"}});
     record.partition = 2;
-    EXPECT_EQ(broker.start_send_many("t", {record, record}).stop_many(), (std::vector<BrokerPosition>{{2, 0}, {2, 1}}));
+    ProducerRecord other = record;
+    other.headers = {{"n", "w"}};
+    EXPECT_EQ(broker.start_send_many("t", {record, other}).stop(),
+              (std::vector<Receipt>{{2, 0, false}, {2, 1, false}}));
     const Attributes attributes = records_of(2).at(0).attributes;
     EXPECT_EQ(attributes.key(), "k");
     EXPECT_EQ(attributes.header("n"), "v");

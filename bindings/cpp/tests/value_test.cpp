@@ -140,7 +140,8 @@ TEST(Value, ComparesAndPrintsResultsOfWatching) {
     g.paused_since = time(10);
     g.replaying = true;
     expect_extensible(g, &G::name, &G::order, &G::members, &G::lag, &G::in_flight, &G::retrying, &G::dead_letters,
-                      &G::oldest, &G::since, &G::acknowledged, &G::failed, &G::reason, &G::failed_at);
+                      &G::oldest, &G::since, &G::acknowledged, &G::failed, &G::reason, &G::failed_at, &G::paused_since,
+                      &G::replaying);
     EXPECT_EQ(printed(g),
               R"(GroupStatus("g", order=key, members=["m"], lag=1, in_flight=2, retrying=3, dead_letters=4, )"
               R"(oldest=5, since=6, acknowledged=7, failed=8, reason="no", failed_at=9, damaged=0, )"
@@ -154,7 +155,7 @@ TEST(Value, ComparesAndPrintsResultsOfWatching) {
     t.blocked.by_batch = 8;
     t.id_window = 9ms;
     expect_extensible(t, &T::partitions, &T::capacity, &T::full, &T::retained, &T::sent, &T::delayed, &T::next_due,
-                      &T::groups);
+                      &T::groups, &T::blocked, &T::id_window);
     EXPECT_EQ(printed(t),
               "TopicStatus(partitions=1, capacity=2, full=3, retained=4, sent=5, delayed=6, next_due=7, groups=[" +
                   printed(g) +
@@ -170,17 +171,6 @@ TEST(Value, ComparesAndPrintsResultsOfWatching) {
     EXPECT_EQ(
         printed(p),
         R"(PendingRecord(ConsumerRecord("t", 0, 17, "a", 1, 42), member="m", since=5, rests_until=null, reason=""))");
-}
-
-TEST(Value, EqualsAResultThatAProgramBuildsWithoutTheLaterFields) {
-    EventBroker broker(10);
-    broker.create("t", 1);
-    TopicStatus expected;
-    expected.partitions = 1;
-    expected.capacity = 10;
-    const TopicStatus status = broker.inspect("t");
-    EXPECT_NE(status.id_window, expected.id_window);
-    EXPECT_EQ(status, expected);
 }
 
 TEST(Value, ReaderSkipsUnknownFieldsAndLeavesMissingOnesEmpty) {

@@ -2,57 +2,36 @@
 # Each `test` is in bindings/cpp/tests/stub_test.cpp.
 # Where a case must notice that an argument is off by one, only 1 becomes 2. With + 1, a refusal at a limit would do.
 
-# Constructors, open and connect.
+# Constructors, at and connect.
 bindings/cpp/include/eventbroker/handle.hpp:
-  - {what: open drops capacity_per_partition, at: '«given.capacity_per_partition»', to: 'std::optional<Integer>()', on: cpp-file}
-  - {what: open drops max_payload, at: '«given.max_payload».value_or(0)', to: 'std::optional<Integer>()', on: cpp-file}
-  - {what: open drops binary, at: '«to_switch(given.binary)»', to: '0', on: cpp-file}
-  - {what: open drops kafka_limits, at: '«to_switch(given.kafka_limits)»', to: '0', on: cpp-file}
-  - {what: open takes false for an option that is not set, at: 'EB_ON : «EB_OFF»', to: eb_switch(0), on: cpp-file}
-  - {what: open drops max_bytes, at: '«given.max_bytes».value_or(0)', to: 'std::optional<Integer>()', on: cpp-file}
-  - {what: open drops create, at: '!«given.create»', to: 'true', on: cpp-file}
-  - {what: open drops sync, at: '(«given.sync»,', to: 'false', test: Stub.Open}
-  - {what: open drops sync_sends, at: '«given.sync_sends»', to: 'true', test: Stub.SyncOff}
-  - {what: open timeout is too short, at: 'sync_sends), «timeout»', to: «» / 1000, test: Stub.Open}
-  - {what: open drops its log, after: '!given.create', at: '«log.entry()»', to: nullptr, test: Stub.Open}
-  - {what: open takes a timeout of 0 for the default, at: 'if («timeout == 0»)', to: 'false', test: Stub.ZeroIsNotTheDefault}
-  - {what: publish_many lacks max_payload of the file, after: eb_event_open(, at: '«adopted.max_payload»', to: '0', on: cpp-file}
-  - {what: connect drops max_payload, at: 'sizeof(eb_connect_options), «given.max_payload»', to: '0', test: Stub.Connect}
-  - {what: connect drops binary, after: sizeof(eb_connect_options), at: '«given.binary»', to: 'false', test: Stub.Connect}
-  - {what: connect drops kafka_limits, after: sizeof(eb_connect_options), at: '«given.kafka_limits»', to: 'false', test: Stub.Connect}
-  - {what: connect timeout is too short, at: '«timeout», lease,', to: «» / 1000, test: Stub.Connect}
-  - {what: connect takes timeout for lease, at: '«given.lease».count()', to: given.timeout, test: Stub.Connect}
-  - {what: connect drops credentials, at: '«credentials.size()»', to: '0', test: Stub.Connect}
-  - {what: connect drops ca, at: '«ca.size()»', to: '0', test: Stub.Connect}
-  - {what: connect takes key for certificate, at: '«given.certificate»', to: given.key, test: Stub.Connect}
-  - {what: connect takes certificate for key, at: '«given.key»', to: given.certificate, test: Stub.Connect}
-  - {what: connect drops max_bytes, at: 'to_options(given, «max_bytes», log)', to: Integer(0), test: Stub.Connect}
-  - {what: connect drops its log, after: key.size(), at: '«log.entry()»', to: nullptr, test: Stub.Connect}
-  - {what: connect takes a timeout of 0 for the default, at: '«timeout == 0» || lease', to: 'false', test: Stub.ZeroIsNotTheDefault}
-  - {what: connect takes a lease of 0 for the default, at: '«lease == 0»', to: 'false', test: Stub.ZeroIsNotTheDefault}
-  - {what: publish_many lacks max_payload of connect, at: 'Owner(handle, «given»)', to: ConnectOptions(), test: Stub.PayloadLimit}
-  - {what: connect_existing demands the default max_payload, at: 'options.max_payload = «0»;', to: options.max_payload, test: Stub.ConnectExisting}
-  - {what: publish_many lacks max_payload of connect_existing, after: Options adopted, at: '«adopted.max_payload»', to: '0', test: Stub.PayloadLimit}
-  - {what: at drops capacity, at: '«wanted.capacity»', to: 'std::optional<Integer>()'}
-  - {what: at drops max_payload, at: '«wanted.max_payload».value_or(0)', to: 'std::optional<Integer>()'}
-  - {what: at drops binary, at: '«to_switch(wanted.binary)»', to: '0'}
-  - {what: at drops max_bytes, at: '«wanted.max_bytes».value_or(0)', to: 'std::optional<Integer>()'}
-  - {what: at drops sync, at: '(«wanted.sync»,', to: 'false', test: Stub.At}
-  - {what: at drops sync_sends, at: '«wanted.sync_sends»', to: 'true', test: Stub.SyncOff}
-  - {what: at takes timeout for lease, at: '«wanted.lease»', to: wanted.timeout, test: Stub.At}
-  - {what: at takes 0 for the default, at: '«option && value == 0»', to: 'false', test: Stub.ZeroIsNotTheDefault}
-  - {what: publish_many lacks max_payload of at, after: eb_event_at(, at: '«adopted.max_payload»', to: '0', test: Stub.PayloadLimit}
+  - {what: publish_many lacks the adopted max_payload, at: 'BrokerOptions{«max_payload»}', to: '0', test: Stub.PayloadLimit}
   - {what: from_handle closes the broker of a service, at: 'Owner(handle, «false»)', to: 'true'}
 
 bindings/cpp/include/eventbroker/options.hpp:
+  - {what: at drops capacity, at: '«given.capacity»', to: 'std::optional<Integer>()'}
+  - {what: at drops max_payload, at: '«given.max_payload».value_or(0)', to: 'std::optional<Integer>()'}
+  - {what: at drops binary, at: '«to_switch(given.binary)»', to: '0'}
+  - {what: at drops max_bytes, at: '«given.max_bytes».value_or(0)', to: 'std::optional<Integer>()'}
+  - {what: at drops sync, at: '(«given.sync»,', to: 'false', test: Stub.At}
+  - {what: at drops sync_sends, at: '«given.sync_sends»', to: 'true', test: Stub.SyncOff}
+  - {what: at drops create, at: '!«given.create»', to: 'true', test: Stub.At}
+  - {what: at takes 0 for the default, at: '«option && value == 0»', to: 'false', test: Stub.ZeroIsNotTheDefault}
+  - {what: connect drops max_payload, at: '= «given.max_payload»;', to: '0', test: Stub.Connect}
+  - {what: connect drops binary, at: '= «given.binary»;', to: 'false', test: Stub.Connect}
+  - {what: connect drops kafka_limits, at: '«given.kafka_limits»', to: 'false', test: Stub.Connect}
+  - {what: connect drops max_bytes, at: '= «given.max_bytes»;', to: '0', test: Stub.Connect}
+  - {what: connect timeout is too short, at: '«zero_if_omitted("timeout", given.timeout)»', to: «» / 1000, test: Stub.Connect}
+  - {what: connect takes timeout for lease, at: '«given.lease»', to: given.timeout, test: Stub.Connect}
+  - {what: connect drops credentials, at: '«Text(given.credentials).size()»', to: '0', test: Stub.Connect}
+  - {what: connect drops ca, at: '«Text(given.ca).size()»', to: '0', test: Stub.Connect}
+  - {what: connect drops certificate, at: '«Text(given.certificate).size()»', to: '0', test: Stub.Connect}
+  - {what: connect takes certificate for key, at: '«given.key».data()', to: given.certificate, test: Stub.Connect}
   - {what: default max_payload is too large, at: '= «EB_EVENT_DEFAULT_PAYLOAD»', to: EB_EVENT_MAX_PAYLOAD}
-  - {what: open does not create by default, at: 'create = «true»', to: 'false', on: cpp-file}
-  - {what: at syncs by default, after: struct AtOptions, at: 'sync = «false»', to: 'true', test: Stub.At}
-  - {what: open syncs by default, after: struct FileOptions, at: 'sync = «false»', to: 'true', test: Stub.Open}
-  - {what: at lacks sync_sends by default, after: struct AtOptions, at: 'sync_sends = «true»', to: 'false', test: Stub.At}
-  - {what: open lacks sync_sends by default, after: struct FileOptions, at: 'sync_sends = «true»', to: 'false', test: Stub.Open}
-  - {what: default timeout of open is too short, after: struct FileOptions, at: 'seconds(«30»)', to: '3', test: Stub.Open}
-  - {what: default timeout of connect is too short, after: 'struct ConnectOptions', at: 'seconds(«30»)', to: '3', test: Stub.Connect}
+  - {what: connect sets max_bytes, at: 'std::int64_t max_bytes = «0»', to: '1', test: Stub.Connect}
+  - {what: at does not create by default, at: 'create = «true»', to: 'false'}
+  - {what: at syncs by default, at: 'bool sync = «false»', to: 'true', test: Stub.At}
+  - {what: at lacks sync_sends by default, at: 'sync_sends = «true»', to: 'false', test: Stub.At}
+  - {what: default timeout of connect is too short, at: 'seconds(«30»)', to: '3', test: Stub.Connect}
   - {what: default lease is too short, at: 'seconds(«10»)', to: '2', test: Stub.Connect}
 
 # Kinds of errors.
@@ -74,33 +53,27 @@ bindings/cpp/include/eventbroker/error.hpp:
 
 # The calls of EventBroker.
 bindings/cpp/include/eventbroker/event.hpp:
-  - {what: at drops its options, at: 'open_address(address, «options»)', to: AtOptions()}
+  - {what: at drops its options, at: 'detail::convert(«options»)', to: AtOptions()}
   - {what: join_with limits max_attempts by default, at: 'max_attempts.value_or(«0»)', to: '3'}
-  - {what: send with options and an id drops timeout, at: 'options), «options.timeout»', to: Duration()}
   - {what: start_send ignores timeout, at: '«detail::check_timeout(options.timeout) > 0»', to: 'false', test: Stub.StartSend}
-  - {what: start_send drops its options, after: 'Sender start_send(', at: 'record_of(payload, «options»)', to: SendOptions(), test: Stub.StartSend}
-  - {what: a sender of a batch has a timeout, at: 'batch..., «-1», &sender', to: '1000', test: Stub.TimeoutsWithReceipts}
-  - {what: receipts of a batch drop timeout, at: 'send_many(topic, records, «timeout»)', to: Duration(), test: Stub.TimeoutsWithReceipts}
-  - {what: connect capacity is off by one, at: 'name, «capacity_per_partition.value("capacity_per_partition")»', to: «» + 1, test: Stub.Connect}
-  - {what: connect takes url for name, at: 'eb_event_connect, url, «name»', to: url, test: Stub.Connect}
-  - {what: connect_existing drops its options, at: 'existing, url, name, «options»', to: ConnectOptions(), test: Stub.ConnectExisting}
-  - {what: connect sets max_bytes, at: 'capacity_per_partition, options, «0»)', to: '1', test: Stub.Connect}
+  - {what: start_send drops its options, at: 'call_with(«options»,', to: SendOptions(), test: Stub.StartSend}
+  - {what: a sender has a timeout, at: 'given, «-1»,', to: '1000', test: Stub.Timeouts}
+  - {what: a sender of a batch has a timeout, at: 'batch..., «-1», &sender', to: '1000', test: Stub.Timeouts}
+  - {what: publish_many lacks max_payload of at, at: '«adopted.max_payload»', to: '0', test: Stub.PayloadLimit}
+  - {what: create_group_at drops start, at: 'if («start»)', to: 'false'}
+  - {what: close does not wait for its warning, at: '«write_log(nullptr)»', to: 'false', test: Stub.ClosingWaitsForTheLoggerUnlessItIsBehind}
   - {what: close leaves the work, at: 'close_services(«owned»)', to: '0'}
-  - {what: close drops its warning, at: 'close_and_print(«broker»,', to: '0'}
   - {what: close drops the error of the file, at: '= «owned_handle()»', to: '0', test: Stub.CloseThrows}
-  - {what: a destructor drops the error of the file, at: 'print_error(«error»)', to: 'std::make_exception_ptr(std::bad_alloc())', test: Stub.ADestructorPrintsTheErrorOfClose}
+  - {what: a destructor drops the error of the file, at: 'log_error(«error»)', to: 'std::make_exception_ptr(std::bad_alloc())', test: Stub.ADestructorPrintsTheErrorOfClose}
   - {what: create drops partition_count, at: '«count», names.data()', to: '0'}
   - {what: create takes a partition_count of 0 for the default, at: '«count == 0»', to: 'false', test: Stub.ZeroIsNotTheDefault}
   - {what: join cuts member short, after: eb_event_join(, at: '«member.size()»', to: 'std::min<std::int64_t>(«», 1)'}
   - {what: retain max_bytes is too large, after: eb_event_retain(, at: '«max_bytes.value("max_bytes")»', to: '«» > 0 && «» < 1000000 ? 2 * «» : «»'}
   - {what: publish_many lacks max_payload, at: 'messages, «payload_limit()»', to: EB_EVENT_DEFAULT_PAYLOAD}
-  - {what: send_many drops timeout, at: 'send_many(records, «timeout»', to: Duration(), test: Stub.Timeouts}
+  - {what: send_many drops timeout, at: 'topic, records, «timeout»', to: Duration(), test: Stub.Timeouts}
   - {what: send_many waits by default, after: '> send_many(Text topic', at: 'milliseconds(«0»)', to: '1000', test: Stub.Timeouts}
-  - {what: send with an id drops timeout, at: 'send_with_receipt(record, «timeout»', to: 'std::chrono::milliseconds(0)', test: Stub.TimeoutsWithReceipts}
-  - {what: send with an id waits by default, after: Receipt send_with_receipt(, at: 'milliseconds(«0»)', to: '1000', test: Stub.TimeoutsWithReceipts}
-  - {what: receipts of a batch with an id wait by default, after: send_many_with_receipts(Text, at: 'milliseconds(«0»)', to: '1000', test: Stub.TimeoutsWithReceipts}
   - {what: cancel shortens the id, at: 'eb_event_cancel, topic, «id»', to: 'id.size() > 1 ? Text(std::string_view(id.data(), id.size() - 1)) : «»'}
-  - {what: start_send_many has one position, at: 'sender, «records.size()»', to: '1', test: Stub.StartSendMany}
+  - {what: start_send_many has one receipt, at: 'sender, «records.size()»', to: '1', test: Stub.StartSendMany}
   - {what: settle_with takes a now of -1 for the current time, at: '? «-2» :', to: '-1'}
   - {what: settle_with takes 1970 for the current time, at: 'time = «-1»;', to: '0'}
   - {what: wait_idle timeout is too short, at: '«detail::check_time("timeout", timeout).count()»', to: «» / 1000, test: Stub.Timeouts}
@@ -109,7 +82,8 @@ bindings/cpp/include/eventbroker/event.hpp:
   - {what: backup cuts the path of the file short, at: '«path.size()»', to: «» - 1, on: cpp-file}
 
 bindings/cpp/include/eventbroker/argument.hpp:
-  - {what: sync_sends of false becomes the default, at: ': «EB_OFF»', to: '0', test: Stub.SyncOff}
+  - {what: an option that is false becomes the default, at: 'EB_ON : «EB_OFF»', to: eb_switch(0), test: Stub.OmittedAndGiven}
+  - {what: sync_sends of false becomes the default, at: 'EB_SYNC_SENDS : «EB_OFF»', to: '0', test: Stub.SyncOff}
   - {what: a timeout of stop or send_many is too short, at: '«check_time("timeout", *timeout).count()»', to: «» / 1000}
   - {what: no limit for stop or drain becomes 0, at: '.count() : «-1»', to: '0'}
   - {what: not_before is rounded down, at: 'is_cut_ ? «1»', to: '0', test: Stub.StartSendDelays}
@@ -120,14 +94,6 @@ bindings/cpp/include/eventbroker/batch.hpp:
 
 # Sending.
 bindings/cpp/include/eventbroker/send_options.hpp:
-  - {what: send without an id drops latest, at: '|| «options.latest»', to: 'false'}
-  - {what: send drops partition without attributes, at: 'function(«partition», ""', to: '-1', test: Stub.SendWithoutATime}
-  - {what: send drops a time without key, at: '«!options.time» &&', to: 'true'}
-  - {what: send drops a key without time, at: '«key.size() == 0»', to: 'true', test: Stub.SendWithoutATime}
-  - {what: send drops headers without time, at: '«options.headers.empty()»', to: 'true', test: Stub.SendWithoutATime}
-  - {what: send takes 1970 for the current time, at: ': «EB_EVENT_NOW»', to: '0', test: Stub.SendWithoutATime}
-  - {what: send timeout is too short, at: '«check_timeout(options.timeout)»', to: '«» > 0 ? «» / 1000 : «»'}
-  - {what: no limit for send becomes 0, at: '«check_timeout(options.timeout)»', to: 'std::max<std::int64_t>(«», 0)', test: Stub.Timeouts}
   - {what: send waits by default, at: 'timeout = std::chrono::milliseconds(«0»)', to: '1000', test: Stub.Timeouts}
 
 bindings/cpp/include/eventbroker/producer_record.hpp:
@@ -135,34 +101,36 @@ bindings/cpp/include/eventbroker/producer_record.hpp:
   - {what: ProducerRecord drops headers, at: ' headers(«std::move(its_headers)»)', to: 'std::vector<Header>()', test: Stub.StartSendMany}
 
 bindings/cpp/include/eventbroker/send_records.hpp:
-  - {what: send with an id drops partition, at: '«options.partition»', to: 'std::nullopt'}
-  - {what: send with an id drops headers, at: '«options.headers»', to: 'std::vector<Header>()'}
-  - {what: send with an id drops not_before, at: '«options.not_before»', to: 'std::nullopt'}
-  - {what: start_send delay is too short, at: '«options.delay.value_or(Duration())»', to: «» / 1000, test: Stub.StartSendDelays}
-  - {what: send with an id is always the latest, at: '«record.latest()» ?', to: '«» || (record.delay().count() > 0 && !record.id().empty())'}
-  - {what: send_many takes a negative partition for any, at: '«partition < 0»', to: 'false'}
-  - {what: send_many takes 1970 for the current time, at: '«EB_EVENT_NOW»', to: '0', test: Stub.StartSendMany}
+  - {what: send drops partition 0, at: 'has_partition = «1»', to: 'given.partition->value(argument) != 0'}
+  - {what: send drops the time 0, at: 'has_time = «1»', to: 'given.time->since_1970().count() != 0'}
+  - {what: send takes 1970 for the current time, at: 'options.size = «sizeof options»', to: '(options.has_time = 1, «»)', test: Stub.SendWithoutATime}
+  - {what: send takes a null id for none, at: ': «1»;', to: '0'}
+  - {what: send drops key, at: 'if («given.key»)', to: 'false', test: Stub.SendWithoutATime}
+  - {what: send drops id, at: 'if («given.id»)', to: 'false'}
+  - {what: send drops latest, at: '«given.latest»', to: 'false'}
+  - {what: send drops not_before, at: '«given.not_before»', to: 'std::nullopt'}
+  - {what: send delay is too short, at: '«given.delay.value_or(Duration()).count()»', to: «» / 1000, test: Stub.StartSendDelays}
+  - {what: send timeout is too short, at: '«check_timeout(given.timeout)»', to: '«» > 0 ? «» / 1000 : «»'}
+  - {what: no limit for send becomes 0, at: '«check_timeout(given.timeout)»', to: 'std::max<std::int64_t>(«», 0)', test: Stub.Timeouts}
+  - {what: send_many with an id is always the latest, at: '«record.latest()»', to: '«» || (record.delay().count() > 0 && !record.id().empty())'}
+  - {what: send_many mixes up the headers of its records, at: 'next_header += «given[i].headers.size()»', to: '0', test: Stub.StartSendMany}
   - {what: send_many timeout is too short, at: 'limit = «check_timeout(timeout)»', to: «» / 1000}
 
 bindings/cpp/include/eventbroker/sender.hpp:
   - {what: Sender timeout is too short, at: '«detail::check_time("timeout", timeout).count()»', to: «» / 1000, test: Stub.SenderWaits}
   - {what: Sender wait_for is always true, at: '«detail::check(eb_event_sender_wait(handle(), detail::check_time("timeout", timeout).count())) == 1»', to: «» || true, test: Stub.SenderWaits}
-  - {what: Sender returns no partition, at: '{«partition», offset}', to: '0', test: Stub.StartSend}
-  - {what: Sender returns no offset, at: '{partition, «offset»}', to: '0', test: Stub.StartSend}
+
+bindings/cpp/include/eventbroker/receipt.hpp:
+  - {what: a receipt has no partition, at: '«written.partition»', to: '0', test: Stub.StartSend}
+  - {what: a receipt has no offset, at: '«written.offset»', to: '0', test: Stub.StartSend}
 
 # Handles.
 bindings/cpp/include/eventbroker/topic.hpp:
   - {what: publish by handle drops partition, at: '«partition.value("partition")»', to: '0', on: cpp-handles}
   - {what: publish by handle drops payload, after: eb_event_topic_publish(, at: '«payload.size()»', to: '0', on: cpp-handles}
-  - {what: send by handle drops partition, at: 'handle(), «partition», payload', to: '-1', on: cpp-handles}
-  - {what: send by handle drops payload, after: eb_event_topic_send_later(, at: '«payload.size()»', to: '0', on: cpp-handles}
-  - {what: send_many by handle drops timeout, at: 'detail::send_many(records, «timeout»', to: Duration(), on: cpp-handles}
-  - {what: send_many by handle waits by default, after: send_many(const, at: 'milliseconds(«0»)', to: '1000', test: Stub.Timeouts}
-  - {what: send by handle with options and an id drops timeout, at: 'options), «options.timeout»', to: Duration(), test: Stub.TimeoutsWithReceipts}
-  - {what: send by handle with an id drops timeout, at: 'send_with_receipt(record, «timeout»', to: 'std::chrono::milliseconds(0)', test: Stub.TimeoutsWithReceipts}
-  - {what: send by handle with an id waits by default, after: Receipt send_with_receipt(, at: 'milliseconds(«0»)', to: '1000', test: Stub.TimeoutsWithReceipts}
-  - {what: receipts by handle of a batch with an id drop timeout, at: 'return send_many(records, «timeout»)', to: Duration(), test: Stub.TimeoutsWithReceipts}
-  - {what: receipts by handle of a batch with an id wait by default, after: send_many_with_receipts(const, at: 'milliseconds(«0»)', to: '1000', test: Stub.TimeoutsWithReceipts}
+  - {what: send by handle drops payload, after: eb_event_topic_send(, at: '«payload.size()»', to: '0', on: cpp-handles}
+  - {what: send_many by handle drops timeout, at: 'name_, records, «timeout»', to: Duration(), on: cpp-handles}
+  - {what: send_many by handle waits by default, after: '> send_many(const', at: 'milliseconds(«0»)', to: '1000', test: Stub.Timeouts}
   - {what: poll by handle drops topic, at: 'topic = «name_»', to: 'std::string()', on: cpp-handles}
   - {what: Topic join takes group for member, at: 'consumer(group, «member»)', to: group, test: Stub.TopicJoins}
 
@@ -200,7 +168,6 @@ bindings/cpp/include/eventbroker/attributes.hpp:
   - {what: header ignores the name, at: '«header.name == wanted»', to: 'true'}
 
 bindings/cpp/include/eventbroker/failure.hpp:
-  - {what: redeliver_all takes the offsets of dead_letters, at: 'push_back(«record.delivery»)', to: record.offset}
   - {what: redeliver_all takes the offsets of failures, at: '«failure.record.delivery»', to: failure.record.offset}
 
 bindings/cpp/include/eventbroker/watching.hpp:
@@ -215,16 +182,17 @@ bindings/cpp/include/eventbroker/start.hpp:
 
 # Services and loops. member.hpp carries the options that both have.
 bindings/cpp/include/eventbroker/member.hpp:
-  - {what: max_attempts is never omitted, at: '«given.max_attempts» ? 0', to: 'std::optional<Integer>(0)', test: Stub.OmittedAndGiven}
-  - {what: jitter is never off, at: '«given.jitter == false»', to: 'false', test: Stub.OmittedAndGiven}
-  - {what: default backoff is too short, at: 'milliseconds(«100»)', to: '0'}
+  - {what: max_attempts is never omitted, at: '«given.max_attempts»', to: '«».value_or(0)', test: Stub.OmittedAndGiven}
+  - {what: jitter is never off, at: '«to_switch(given.jitter)»', to: '0', test: Stub.OmittedAndGiven}
+  - {what: default backoff is too short, at: '«given.backoff»', to: '«».value_or(Duration())'}
   - {what: serve drops member, at: '«given.member» ?', to: 'std::nullopt'}
-  - {what: serve drops max_attempts, at: '«given.max_attempts.value_or(0)»', to: 'Integer(given.max_attempts ? 3 : 0)'}
-  - {what: serve backoff is too short, at: '«given.backoff.value_or(std::chrono::milliseconds(100)).count()»', to: «» / 1000}
-  - {what: serve takes 0 for the default, at: '«flags | EB_EVENT_NO_DEFAULTS»', to: flags, test: Stub.ZeroMeansNoLimitAndNoBackoff}
-  - {what: serve drops max_backoff, at: '«given.max_backoff.value_or(Duration()).count()»', to: '0'}
-  - {what: serve drops jitter, at: '«given.jitter == false»', to: 'true'}
-  - {what: serve handler_timeout is too short, at: '«given.handler_timeout.value_or(Duration()).count()»', to: «» / 1000}
+  - {what: serve drops max_attempts, at: '«given.max_attempts»', to: '«» ? std::optional<Integer>(3) : std::nullopt'}
+  - {what: serve backoff is too short, at: '«given.backoff»', to: '«» ? std::optional<Duration>(*«» / 1000) : std::nullopt'}
+  - {what: serve takes 0 for the default, at: '«value == 0»', to: 'false', test: Stub.OmittedAndGiven}
+  - {what: serve takes -1 for 0, at: '«value == EB_OFF»', to: 'false'}
+  - {what: serve drops max_backoff, at: '«zero_to_off("max_backoff", given.max_backoff)»', to: '0'}
+  - {what: serve drops jitter, at: '«to_switch(given.jitter)»', to: EB_OFF}
+  - {what: serve handler_timeout is too short, at: '«zero_to_off("handler_timeout", given.handler_timeout)»', to: «» / 1000}
   - {what: serve drops order, at: '«order_of(given.order)»', to: 'std::int64_t{0}'}
   - {what: serve drops retry_for, at: '«check_retry_for(given.retry_for)»', to: '0'}
   - {what: serve takes a retry_for of 0 for the default, at: 'check_retry_for(«given.retry_for»)', to: '«» == std::chrono::milliseconds(0) ? std::nullopt : «»', test: Stub.ZeroIsNotTheDefault}
@@ -234,10 +202,10 @@ bindings/cpp/include/eventbroker/order.hpp:
 
 bindings/cpp/include/eventbroker/workers.hpp:
   - {what: default workers of serve is off by one, at: 'workers.value_or(«1»)', to: '2'}
-  - {what: serve has prefetch by default, at: 'prefetch.value_or(«0»)', to: '1', test: Stub.NoPrefetchByDefault}
-  - {what: serve drops prefetch, at: '«options_.prefetch».value_or', to: 'std::optional<Integer>()'}
+  - {what: serve has prefetch by default, at: '«options_.prefetch»', to: '«».value_or(1)', test: Stub.NoPrefetchByDefault}
+  - {what: serve drops prefetch, at: '«options_.prefetch»', to: 'std::nullopt'}
   - {what: serve starts only one of its workers, at: 'i < «workers()»', to: '1'}
-  - {what: serve does not pass on workers, at: 'options_, «workers()»', to: '1'}
+  - {what: serve does not pass on workers, at: 'options_, «options_.workers»', to: '1'}
   - {what: serve drops on_assigned without on_revoked, at: 'return «options_.on_assigned» ||', to: nullptr}
   - {what: serve drops on_revoked without on_assigned, at: '|| «options_.on_revoked»', to: nullptr}
   - {what: serve swaps on_assigned and on_revoked, at: '«step == EB_EVENT_ASSIGNED» ?', to: '!(«»)'}
@@ -276,7 +244,6 @@ bindings/cpp/include/eventbroker/records.hpp:
 
 bindings/cpp/include/eventbroker/batches.hpp:
   - {what: settle_batch ack releases, at: '«EB_EVENT_ACK»', to: EB_EVENT_RELEASE}
-  - {what: settle_batch retry releases, at: '«EB_EVENT_FAIL», ""', to: EB_EVENT_RELEASE}
   - {what: settle_batch retry with a reason releases, at: '«EB_EVENT_FAIL», reason', to: EB_EVENT_RELEASE}
   - {what: settle_batch drops reason, at: '«reason.size()»', to: '0'}
   - {what: Batch size is off by one, at: '«records_.size()»', to: «» - 1, test: Stub.Batch}
@@ -293,13 +260,10 @@ bindings/cpp/include/eventbroker/held_record.hpp:
   - {what: revoked is always true, at: '«!settle(Outcome::keep)»', to: «» || true}
   - {what: revoked is always false, at: '«!settle(Outcome::keep)»', to: «» && false}
   - {what: settle ack releases, at: '«Outcome::ack»', to: 'Outcome::release'}
-  - {what: fail skips the backoff, at: 'settle(«Outcome::fail»)', to: 'Outcome::retry'}
   - {what: fail with a reason skips the backoff, at: '«Outcome::fail», {}', to: 'Outcome::retry'}
   - {what: fail drops reason, at: 'Outcome::fail, {}, «reason»', to: Text("")}
-  - {what: settle retry rest is too short, at: 'Outcome::retry, «rest»)', to: «» / 1000}
   - {what: settle retry rest is too short with a reason, at: 'Outcome::retry, «rest», reason', to: «» / 1000}
   - {what: settle retry drops reason, at: 'Outcome::retry, rest, «reason»', to: Text("")}
-  - {what: settle reject retries, at: 'settle(«Outcome::reject»)', to: 'Outcome::fail'}
   - {what: settle reject with a reason retries, at: '«Outcome::reject», {}', to: 'Outcome::fail'}
   - {what: settle reject drops reason, at: 'Outcome::reject, {}, «reason»', to: Text("")}
   - {what: settle release counts an attempt, at: '«Outcome::release»', to: 'Outcome::retry'}
@@ -310,9 +274,10 @@ bindings/cpp/include/eventbroker/held_record.hpp:
 
 # MessageBroker.
 bindings/cpp/include/eventbroker/message.hpp:
-  - {what: message connect max_attempts is off by one, at: 'name, «max_attempts.value("max_attempts")»', to: «» + 1, test: Stub.Connect}
-  - {what: message connect drops max_bytes, after: 'eb_message_connect,', at: '«max_bytes»', to: Integer(0), test: Stub.Connect}
-  - {what: message connect_existing drops its options, at: 'existing, url, name, «options»', to: ConnectOptions(), test: Stub.ConnectExisting}
+  - {what: message connect max_attempts is off by one, after: eb_message_connect(, at: '«max_attempts.value("max_attempts")»', to: «» + 1, test: Stub.Connect}
+  - {what: message connect takes url for name, after: eb_message_connect(, at: '«name».data()', to: url, test: Stub.Connect}
+  - {what: message connect_existing demands the default max_payload, at: 'given.max_payload = «0»;', to: given.max_payload, test: Stub.ConnectExisting}
+  - {what: message connect_existing drops its options, after: 'MessageBroker connect_existing(', at: 'convert(«options»)', to: ConnectOptions(), test: Stub.ConnectExisting}
   - {what: message poll payload ends at a NUL, at: '«std::string(next(header.payload_len))»', to: 'std::string(«».c_str())'}
 
 # PubSub.
@@ -337,7 +302,7 @@ bindings/cpp/include/eventbroker/pubsub.hpp:
   - {what: pubsub backup cuts the path short, at: '«path.size()»', to: «» - 1, test: Stub.PubSubBackup}
 
 bindings/cpp/include/eventbroker/host.hpp:
-  - {what: pubsub close drops its warning, at: 'close_and_print(«broker_»,', to: '0'}
+  - {what: pubsub close does not wait for its warning, at: '«write_log(nullptr)»', to: 'false', test: Stub.ClosingWaitsForTheLoggerUnlessItIsBehind}
 
 bindings/cpp/include/eventbroker/delivery.hpp:
   - what: pubsub handlers share a lock, so a stuck handler holds up other threads

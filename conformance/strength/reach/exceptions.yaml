@@ -87,7 +87,7 @@ cpp:
   NoHandlerBeginsAfterUnsubscribe: [EB_PUBSUB_NOT_CALLED]
   DrainContinuesAfterAFullDisk: ["delivery.hpp drain:"]
   ReplacesLateThreads: [start_another(, replaces_missing]
-  GetsEveryKindOfEntry: [logger.hpp, log_queue.hpp]
+  GetsEveryKindOfEntry: [logger.hpp]
 
 java:
   aConsumerKnowsItsPartitions: [Rebalance, "Topic.java join:"]

@@ -38,7 +38,7 @@ void handle(const eventbroker::HeldRecord &record) {
     if (!rejects && prefetch > 0) {
         return;
     }
-    if (!(rejects ? record.reject() : record.ack())) {
+    if (!(rejects ? record.reject_because("rejected") : record.ack())) {
         throw std::runtime_error(name + " could not settle");
     }
     report("settled " + key + " " + std::to_string(n));
@@ -63,10 +63,10 @@ int main(int, char **argv) {
     name = argv[2];
     prefetch = std::stoi(argv[6]);
     const std::string role = argv[3];
-    eventbroker::FileOptions file;
+    eventbroker::AtOptions file;
     file.sync = std::string(argv[4]) == "true";
     file.sync_sends = std::string(argv[4]) != "false";
-    auto broker = eventbroker::EventBroker::open(argv[1], file);
+    auto broker = eventbroker::EventBroker::at(argv[1], file);
     if (role == "publisher") {
         publish(broker);
     }
