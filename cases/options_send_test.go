@@ -116,7 +116,7 @@ func (f *caseFile) sendPairs(t *testing.T, op string) {
 	names := namesOf(surface.SendOptions.Fields)
 	for i, first := range names {
 		for _, second := range names[i+1:] {
-			f.begin(older, sendClauses, "neither option hides the other", "pair", op, first, "and", second)
+			f.begin(specified, sendClauses, "neither option hides the other", "pair", op, first, "and", second)
 			f.modelled(t).observeSend(op, sendOptions(first, second))
 		}
 	}
@@ -125,7 +125,7 @@ func (f *caseFile) sendPairs(t *testing.T, op string) {
 // waitingSends pairs timeout with each option on a full topic. All sends share one pause, because no operation shows
 // that a send has begun to wait.
 func (f *caseFile) waitingSends(t *testing.T, op string) {
-	f.begin(older, "EX-17, EX-27, EX-40, EX-52", "only a delay or latest keeps a send from waiting for room",
+	f.begin(specified, "EX-17, EX-27, EX-40, EX-52", "only a delay or latest keeps a send from waiting for room",
 		"pair", op, "waits-with-each-option")
 	c := f.modelled(t)
 	var waiting []string

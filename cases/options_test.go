@@ -23,8 +23,8 @@ cases:`
 type constructor struct{ name, arguments string }
 
 var (
-	older = constructor{"new", "[2]"} // the surfaces of a file call open, and those of a cluster connect
-	at    = constructor{"at", `[2, {at: ""}]`}
+	specified = constructor{"new", "[2]"}
+	at        = constructor{"at", `[2, {at: ""}]`}
 )
 
 // The cases written-* notice a binding that takes a written default for a missing option. The cases pair-* notice a
@@ -32,7 +32,7 @@ var (
 func TestOptions_CasesFollowTheProbes(t *testing.T) {
 	var sending, services caseFile
 	for _, op := range sendOperations {
-		sending.writtenSendDefaults(t, op, older)
+		sending.writtenSendDefaults(t, op, specified)
 		sending.sendPairs(t, op)
 		services.writtenSendDefaults(t, op, at)
 		services.waitingSends(t, op)

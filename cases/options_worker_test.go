@@ -84,7 +84,7 @@ func (f *caseFile) writtenWorkerDefaults() {
 			if !slices.Contains(optionNames(op), p.option) {
 				continue
 			}
-			for _, c := range []constructor{older, at} {
+			for _, c := range []constructor{specified, at} {
 				f.begin(c, "SV-01, SV-11, AT-03", "a default of any constructor has its effect if it is written",
 					"written", c.name, op, p.option, p.name)
 				p.write(f, op, nil)

@@ -174,7 +174,7 @@ var fieldOf = map[string]string{
 	"disconnected":     "Whether the broker has disconnected the subscription.",
 	"attributes":       "What the options of send have added. Records of other operations have none.",
 	"time":             "The time of the record or the failure, in milliseconds since 1970.",
-	"record":           "The dead letter, as dead_letters returns it, or the pending or delayed record.",
+	"record":           "The dead letter, or the pending or delayed record.",
 	"reason":           "Why the record has last failed, or an empty string. In inspect, the last reason of the group.",
 	"member":           "The member that settled the record. In pending, the member that holds it, or an empty string.",
 	"key":              "The key, or an empty string.",

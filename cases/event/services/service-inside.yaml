@@ -32,7 +32,7 @@ cases:
 
   - id: service-handler-stops-beside-a-busy-one
     spec: [SV-03, SV-05]
-    why: the service leaves only when both handlers have finished
+    why: the call does not wait for the other handler, but the service leaves only when both have finished
     new: [4]
     steps:
       - {call: [create, t, 2], returns: true}
@@ -40,11 +40,11 @@ cases:
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [reached, x, 1], returns: null}
       - {call: [publish, t, 1, b], returns: 0}
-      - {call: [until, [running, s], false], returns: null}
+      - {call: [notes, own, 1], returns: [[stop, []]]}
+      - {call: [running, s], returns: false}
       - {call: [service_wait, s, 0], raises: timed_out}
       - {call: [open, x], returns: null}
       - {call: [service_wait, s, null], returns: null}
-      - {call: [notes, own, 0], returns: [[stop, []]]}
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 0], [1, 0, 0]]}}
 
   - id: service-handler-drains-its-own-service
@@ -100,20 +100,21 @@ cases:
 
   - id: service-handler-stops-another-service
     spec: [SV-03, SV-05]
-    why: the handler of the other service finishes its record
+    why: the call waits until the handler of the other service has finished its record
     new: [4]
     steps:
       - {call: [create, t, 1], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [serve, r, t, h, [{do: [[gate, x]]}]], returns: null}
       - {call: [reached, x, 1], returns: null}
-      - {call: [serve, s, t, g, [{do: [[note, own, [stop, r, null]]]}]], returns: null}
+      - {call: [serve, s, t, g, [{do: [[note, own, [stop, r, null]], [note, own, [progress, t, h]]]}]], returns: null}
       - {call: [until, [running, r], false], returns: null}
+      - {call: [service_wait, r, 20], raises: timed_out}
+      - {call: [notes, own, 0], returns: []}
       - {call: [open, x], returns: null}
       - {call: [service_wait, r, null], returns: null}
       - {call: [service_idle, s, null], returns: null}
-      - {call: [notes, own, 0], returns: [[stop, []]]}
-      - {call: [progress, t, h], returns: {members: 0, partitions: [[1, 0, 0]]}}
+      - {call: [notes, own, 0], returns: [[stop, []], [progress, {members: 0, partitions: [[1, 0, 0]]}]]}
       - {call: [running, s], returns: true}
 
   - id: service-handlers-stop-each-other
@@ -237,3 +238,95 @@ cases:
       - {call: [consume, l, t, g, [{do: [[serve, r, t, h, []], [note, own, [service_idle, r, null]], [note, own, [revoked]]], ret: break}]], returns: null}
       - {call: [notes, own, 0], returns: [[service_idle, null], [revoked, false]]}
       - {call: [handled, r], returns: [[0, 0, a, 1]]}
+
+  - id: service-handler-drains-and-closes-beside-a-busy-one
+    spec: [SV-05]
+    why: neither call waits for the other handler, whose record is in flight
+    new: [4]
+    steps:
+      - {call: [create, t, 2], returns: true}
+      - {call: [serve, s, t, g, [{match: a, do: [[gate, x]]}, {do: [[note, own, [drain, s, null]], [note, own, [close_service, s]]]}], {workers: 2}], returns: null}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [reached, x, 1], returns: null}
+      - {call: [publish, t, 1, b], returns: 0}
+      - {call: [notes, own, 2], returns: [[drain, null], [close_service, null]]}
+      - {call: [open, x], returns: null}
+      - {call: [service_wait, s, null], returns: null}
+      - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 0], [1, 0, 0]]}}
+
+  - id: service-on-assigned-stops-beside-a-busy-handler
+    spec: [SV-05, SV-08]
+    why: a callback does not wait for the handlers of its service either
+    new: [4]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [serve, s, t, g, [{do: [[gate, x]]}], {on_assigned: {do: [[reached, x, 1], [note, own, [stop, s, null]]]}}], returns: null}
+      - {call: [notes, own, 1], returns: [[stop, []]]}
+      - {call: [open, x], returns: null}
+      - {call: [service_wait, s, null], returns: null}
+      - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 0]]}}
+
+  - id: service-on-assigned-drains-its-own-service
+    spec: [SV-05, SV-06, SV-08]
+    why: the call only stops, and fails because a record waits
+    new: [4]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [publish, t, 0, b], returns: 1}
+      - {call: [serve, s, t, g, [{do: [[gate, x]]}], {on_assigned: {do: [[reached, x, 1], [note, own, [drain, s, null]]]}}], returns: null}
+      - {call: [notes, own, 1], returns: [[drain, {raises: timed_out}]]}
+      - {call: [open, x], returns: null}
+      - {call: [service_wait, s, null], returns: null}
+      - {call: [handled, s], returns: [[0, 0, a, 1]]}
+
+  - id: service-handler-stops-another-service-with-a-limit
+    spec: [SV-04, SV-05]
+    why: the call waits until its limit, and returns the record of the late handler
+    new: [4]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [serve, r, t, h, [{do: [[gate, x]]}]], returns: null}
+      - {call: [reached, x, 1], returns: null}
+      - {call: [serve, s, t, g, [{do: [[note, own, [stop, r, 20]]]}]], returns: null}
+      - {call: [notes, own, 1], returns: [[stop, [[0, 0]]]]}
+
+  - id: service-handler-drains-another-service
+    spec: [SV-05, SV-06]
+    why: the other service goes on until its group is idle, and the call waits for that
+    new: [4]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [create, u, 1], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [publish, t, 0, b], returns: 1}
+      - {call: [publish, u, 0, c], returns: 0}
+      - {call: [serve, r, t, g, [{do: [[gate, x]]}]], returns: null}
+      - {call: [reached, x, 1], returns: null}
+      - {call: [serve, s, u, g, [{do: [[note, began, [running, r]], [note, own, [drain, r, null]], [note, own, [progress, t, g]]]}]], returns: null}
+      - {call: [notes, began, 1], returns: [[running, true]]}
+      - {call: [service_wait, r, 20], raises: timed_out}
+      - {call: [running, r], returns: true}
+      - {call: [open, x], returns: null}
+      - {call: [notes, own, 2], returns: [[drain, null], [progress, {members: 0, partitions: [[2, 0, 0]]}]]}
+      - {call: [running, s], returns: true}
+
+  - id: service-on-assigned-drains-another-service
+    spec: [SV-05, SV-06, SV-08]
+    why: a callback waits for another service as a handler does
+    new: [4]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [create, u, 1], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [publish, t, 0, b], returns: 1}
+      - {call: [serve, r, t, g, [{do: [[gate, x]]}]], returns: null}
+      - {call: [reached, x, 1], returns: null}
+      - {call: [serve, s, u, g, [], {on_assigned: {do: [[note, began, [running, r]], [note, own, [drain, r, null]], [note, own, [progress, t, g]]]}}], returns: null}
+      - {call: [notes, began, 1], returns: [[running, true]]}
+      - {call: [service_wait, r, 20], raises: timed_out}
+      - {call: [running, r], returns: true}
+      - {call: [open, x], returns: null}
+      - {call: [notes, own, 2], returns: [[drain, null], [progress, {members: 0, partitions: [[2, 0, 0]]}]]}
