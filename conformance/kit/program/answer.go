@@ -45,7 +45,7 @@ func (p *page) answer(v any, t surface.Type) string {
 		return "{" + strings.Join(parts, ", ") + "}"
 	case *surface.Struct:
 		var parts []string
-		for _, f := range p.shown(t).Fields {
+		for _, f := range t.Fields {
 			parts = append(parts, f.Name+": "+p.answer(v.(map[string]any)[f.Name], f.Type))
 		}
 		return "{" + strings.Join(parts, ", ") + "}"

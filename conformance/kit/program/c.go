@@ -2,7 +2,6 @@ package program
 
 import (
 	"fmt"
-	"maps"
 	"math"
 	"slices"
 	"strings"
@@ -116,7 +115,7 @@ func cOption(p surface.Param, v any) string {
 // cCall returns the expression that makes a call and prints its result.
 func cCall(p *page, c call) string {
 	if c.Name == "send" {
-		return cSend(p, c)
+		return cSend(c)
 	}
 	args := p.literals(c)
 	switch c.Name {
@@ -131,7 +130,7 @@ func cCall(p *page, c call) string {
 			args = append(args, cRetain(c))
 		}
 	case "create_group": // cases with an order have no programs
-		args = append(args[:2], "EB_EVENT_BY_PARTITION")
+		args = append(args[:2], "0")
 	case "drain":
 		return "integer(drain())"
 	case "wait_idle":
@@ -160,45 +159,53 @@ func cCall(p *page, c call) string {
 	return fmt.Sprintf("%seb_%s_%s(%s, frame, sizeof frame))", before, p.Case.System, c.Name, strings.Join(args, ", "))
 }
 
-// cSend returns an expression that writes the frame of the attributes or the record, and makes the call.
-func cSend(p *page, c call) string {
-	options := map[string]any{"key": "", "headers": []any{}, "id": "", "delay": 0, "not_before": 0}
-	maps.Copy(options, c.Args[2].(map[string]any))
-	// Only C gives these numbers a meaning, so a case with one of them gets its invalid neighbour.
-	option := func(name, missing string, special, invalid int64) string {
-		switch v := options[name]; v {
-		case nil:
-			return missing
-		case special:
-			return integer(invalid)
-		default:
-			return integer(v)
+// cSend returns an expression that makes the call with a struct of options.
+func cSend(c call) string {
+	options := c.Args[2].(map[string]any)
+	fields := []string{".size = sizeof(eb_event_send_options)"}
+	timeout := int64(0)
+	for _, p := range surface.SendOptions.Fields {
+		switch v, isGiven := options[p.Name]; {
+		case isGiven && p.Name == "timeout":
+			timeout = v.(int64)
+		case isGiven:
+			fields = append(fields, cSendOption(p, v))
 		}
 	}
-	headers := options["headers"].([]any)
-	frame := fmt.Sprintf("number(%s), %snumber(%d), ", option("time", "EB_EVENT_NOW", math.MinInt64, -1), words(options["key"], surface.String), len(headers))
-	for _, header := range headers {
-		frame += strings.Join(elements(header, surface.String, words), "")
+	if timeout < 0 { // only C gives some negative numbers a meaning
+		timeout = math.MinInt64
 	}
-	topic, payload := cLiteral(c.Args[0], surface.Identifier), cLiteral(c.Args[1], surface.Text)
-	partition, timeout := option("partition", "-1", -1, -2), option("timeout", "0", -1, -2)
-	if !p.Receipts() {
-		return fmt.Sprintf("(begin_frame(), %ssent(eb_event_send(broker, %s, %s, %s, input, input_len, %s, offsets)))",
-			frame, topic, partition, payload, timeout)
-	}
-	frame = fmt.Sprintf("number(%s), text(%s), ", partition, payload) + frame + words(options["id"], surface.String) +
-		words(options["delay"], surface.Time) + words(options["not_before"], surface.Time) +
-		words(cLatest(options), surface.Int64)
-	return fmt.Sprintf("(begin_frame(), %sreceived(eb_event_send_record(broker, %s, input, input_len, %s, &receipt)))",
-		frame, topic, timeout)
+	return fmt.Sprintf("sent(eb_event_send(broker, %s, %s, &(eb_event_send_options){%s}, %s, &receipt))",
+		cLiteral(c.Args[0], surface.Identifier), cLiteral(c.Args[1], surface.Text), strings.Join(fields, ", "), integer(timeout))
 }
 
-// cLatest returns the word latest of a record's frame.
-func cLatest(options map[string]any) any {
-	if options[surface.Latest] == true {
-		return "EB_EVENT_LATEST"
+// cSendOption returns the initializers for one option. A length or a count follows its field without a name.
+func cSendOption(p surface.Param, v any) string {
+	switch p.Name {
+	case "key", surface.ID:
+		if v == nil { // NULL with the length 0 would mean that the option is missing
+			return "." + p.Name + " = NULL, 1"
+		}
+		return "." + p.Name + " = " + cLiteral(v, p.Type)
+	case "headers":
+		headers := elements(v, surface.Header, func(header any, _ surface.Type) string {
+			return "{" + strings.Join(named(header, surface.Header, cLiteral, unnamed), ", ") + "}"
+		})
+		if len(headers) == 0 {
+			return ".headers = NULL, 0"
+		}
+		return fmt.Sprintf(".headers = (const eb_event_header[]){%s}, %d", strings.Join(headers, ", "), len(headers))
+	case "partition":
+		return ".has_partition = 1, .partition = " + integer(v)
+	case "time":
+		return ".has_time = 1, .time_ms = " + integer(v)
+	case surface.Latest:
+		if v == true {
+			return ".latest = 1"
+		}
+		return ".latest = 0"
 	}
-	return 0
+	return "." + p.Name + "_ms = " + integer(v)
 }
 
 // cBatch returns an expression that writes the batch into a buffer and makes the call.

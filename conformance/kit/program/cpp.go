@@ -28,7 +28,6 @@ var cppTypes = map[any]string{
 	surface.Settlement: "eventbroker::Settlement", surface.Taken: "eventbroker::Taken", surface.ConsumerRecord: "eventbroker::ConsumerRecord",
 	surface.TopicDescription: "eventbroker::TopicDescription", surface.PartitionDescription: "eventbroker::PartitionDescription",
 	surface.GroupDescription: "eventbroker::GroupDescription", surface.GroupPartition: "eventbroker::GroupPartition",
-	position: "eventbroker::Receipt", plainAttributes: "eventbroker::Attributes",
 	surface.Header: "eventbroker::Header",
 	surface.Sent:   "eventbroker::Receipt", surface.Attributes: "eventbroker::Attributes",
 	surface.Letter: "eventbroker::DeadLetter", surface.SubscriptionStatus: "eventbroker::Status",
@@ -94,6 +93,8 @@ func cppCall(p *page, c call) string {
 		return fmt.Sprintf("return broker->set_id_window(%s).count();", strings.Join(args, ", "))
 	case name == "send":
 		return fmt.Sprintf("%sreturn broker->send(%s, %s, options);", cppSendOptions(c.Args[2].(map[string]any)), args[0], args[1])
+	case name == "dead_letters" && p.Case.System == "event":
+		return fmt.Sprintf("return records_of(broker->failures(%s));", strings.Join(args, ", "))
 	case name == "next":
 		return fmt.Sprintf("return broker->topic(%s).consumer(%s, %s).next(%s, %s, %s);", args[0], args[1], args[2], args[3], args[4], args[5])
 	case name == "next_at":

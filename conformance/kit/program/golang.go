@@ -30,8 +30,8 @@ var goTypes = map[any]string{
 	surface.Settlement: "event.Settlement", surface.Taken: "event.Taken", surface.ConsumerRecord: "event.ConsumerRecord",
 	surface.TopicDescription: "event.TopicDescription", surface.PartitionDescription: "event.PartitionDescription",
 	surface.GroupDescription: "event.GroupDescription", surface.GroupPartition: "event.GroupPartition",
-	position: "event.Position", plainAttributes: "event.Attributes", surface.Header: "event.Header",
-	surface.Sent: "event.Receipt", surface.Attributes: "event.Attributes",
+	surface.Header: "event.Header",
+	surface.Sent:   "event.Receipt", surface.Attributes: "event.Attributes",
 	surface.Letter: "pubsub.DeadLetter", surface.SubscriptionStatus: "pubsub.Status",
 	surface.TopicPartitions: "assign.TopicPartitions", surface.Member: "assign.Member",
 	surface.Subscription: "assign.Subscription", surface.Assignment: "assign.Assignment",
@@ -82,9 +82,8 @@ func goCall(p *page, c call) string {
 	case name == "send":
 		args[2] = goSendOptions(c.Args[2].(map[string]any))
 		args = slices.Insert(args, 0, "context.Background()")
-		if p.Receipts() {
-			c.Name = "send_with_receipt"
-		}
+	case name == "dead_letters" && p.Case.System == "event":
+		return fmt.Sprintf("return recordsOf(b.Failures(%s))", strings.Join(args, ", "))
 	case name == "set_id_window":
 		return "earlier, err := b.SetIDWindow(" + strings.Join(args, ", ") + "); return earlier.Milliseconds(), err"
 	case name == "wait_idle":

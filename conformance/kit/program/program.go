@@ -167,13 +167,6 @@ func (p *page) Waits() bool { return slices.Contains(p.Case.Needs, "wait_idle") 
 // Sends reports whether the program calls send.
 func (p *page) Sends() bool { return slices.Contains(p.Case.Needs, "send") }
 
-// Receipts reports whether the program sends in the way that takes an id or a delay, and shows duplicates and ids.
-func (p *page) Receipts() bool {
-	return slices.ContainsFunc(surface.SendOptions.Fields, func(option surface.Param) bool {
-		return option.IsFeature() && slices.Contains(p.Case.Needs, option.Name)
-	})
-}
-
 // idleTimeout returns for how many seconds wait_idle waits: not at all if no other thread works.
 func (p *page) idleTimeout() int {
 	if d := p.Case.Options["dispatcher"]; d == nil || d == "synchronous" {
@@ -189,23 +182,6 @@ func (p *page) literals(c call) []string {
 		list = append(list, p.language.literal(v, c.Params[i].Type))
 	}
 	return list
-}
-
-// These structs lack their last field, which only a record with an id has.
-var (
-	position        = &surface.Struct{Name: surface.Sent.Name, Fields: surface.Sent.Fields[:2]}
-	plainAttributes = &surface.Struct{Name: surface.Attributes.Name, Fields: surface.Attributes.Fields[:3]}
-)
-
-// shown returns the struct with the fields that the program prints.
-func (p *page) shown(s *surface.Struct) *surface.Struct {
-	switch {
-	case s == surface.Sent && !p.Receipts():
-		return position
-	case s == surface.Attributes && !p.Receipts():
-		return plainAttributes
-	}
-	return s
 }
 
 // Returned returns the structs in results of the system. A struct comes after those
@@ -231,7 +207,6 @@ func (p *page) structs(list []*surface.Struct, t surface.Type) []*surface.Struct
 	case surface.Extra:
 		return p.structs(list, t.Of)
 	case *surface.Struct:
-		t = p.shown(t)
 		for _, f := range t.Fields {
 			list = p.structs(list, f.Type)
 		}

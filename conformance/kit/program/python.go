@@ -27,7 +27,7 @@ var pythonTypes = map[any]string{
 	surface.Settlement: "eventbroker.Settlement", surface.Taken: "eventbroker.Taken", surface.ConsumerRecord: "eventbroker.ConsumerRecord",
 	surface.TopicDescription: "eventbroker.TopicDescription", surface.PartitionDescription: "eventbroker.PartitionDescription",
 	surface.GroupDescription: "eventbroker.GroupDescription", surface.GroupPartition: "eventbroker.GroupPartition",
-	position: "eventbroker.Position", surface.Sent: "eventbroker.Position",
+	surface.Sent:   "eventbroker.Position",
 	surface.Letter: "eventbroker.DeadLetter", surface.SubscriptionStatus: "eventbroker.Status",
 	surface.TopicPartitions: "eventbroker.assign.TopicPartitions", surface.Member: "eventbroker.assign.Member",
 	surface.Subscription: "eventbroker.assign.Subscription", surface.Assignment: "eventbroker.assign.Assignment",
@@ -75,6 +75,10 @@ func pythonCall(p *page, c call) string {
 		return fmt.Sprintf("broker.topic(%s).consumer(%s, %s).next(%s, %s, %s)", args[0], args[1], args[2], args[3], args[4], args[5])
 	case "next_at":
 		return fmt.Sprintf("broker.topic(%s).consumer(%s, %s).next_at(%s, %s, %s)", args[0], args[1], args[2], args[5], args[3], args[4])
+	case "dead_letters":
+		if p.Case.System == "event" {
+			return fmt.Sprintf("[failure.record for failure in broker.failures(%s)]", strings.Join(args, ", "))
+		}
 	case "cancel_keeping_id":
 		return fmt.Sprintf("broker.cancel(%s, keep_id=True)", strings.Join(args, ", "))
 	case "set_id_window":
