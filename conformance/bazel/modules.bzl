@@ -32,6 +32,7 @@ def go_modules():
     go_repository(name = "org_uber_go_goleak", importpath = "go.uber.org/goleak")
     go_repository(name = "in_yaml_go_yaml_v3", importpath = "go.yaml.in/yaml/v3")
     go_repository(name = "org_golang_x_crypto", importpath = "golang.org/x/crypto")
+    go_repository(name = "org_golang_x_sync", importpath = "golang.org/x/sync")
     go_repository(name = "org_golang_x_sys", importpath = "golang.org/x/sys")
     go_repository(name = "org_golang_x_term", importpath = "golang.org/x/term")
     go_repository(name = "org_golang_x_text", importpath = "golang.org/x/text")

@@ -1,8 +1,9 @@
 package metrics
 
 import (
-	"sync"
 	"time"
+
+	"golang.org/x/sync/singleflight"
 
 	"github.com/eventbroker/eventbroker/broker"
 )
@@ -13,31 +14,11 @@ const callTimeout = 5 * time.Second
 // share returns a function that waits for the call in progress, and starts a call if none is running. So any number of
 // requests cause one call at a time, even if that call hangs.
 func share[Value any](call func() (Value, error)) func() (Value, error) {
-	type sharedCall struct {
-		done  chan struct{} // closed when value and err are set
-		value Value
-		err   error
-	}
-	var mu sync.Mutex // guards current
-	var current *sharedCall
-	run := func(f *sharedCall) {
-		f.value, f.err = call()
-		mu.Lock()
-		current = nil
-		mu.Unlock()
-		close(f.done)
-	}
+	var calls singleflight.Group
 	return func() (none Value, err error) {
-		mu.Lock()
-		if current == nil {
-			current = &sharedCall{done: make(chan struct{})}
-			go run(current)
-		}
-		f := current
-		mu.Unlock()
 		select {
-		case <-f.done:
-			return f.value, f.err
+		case result := <-calls.DoChan("", func() (any, error) { return call() }):
+			return result.Val.(Value), result.Err
 		case <-time.After(callTimeout):
 			return none, broker.ErrTimedOut
 		}
