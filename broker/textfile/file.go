@@ -1,25 +1,23 @@
 package textfile
 
 import (
-	"bufio"
 	"bytes"
 	"errors"
 	"fmt"
 	"io"
 	"io/fs"
+
+	"golang.org/x/text/encoding"
 )
 
-// Read returns a whole file in UTF-8, with LF at the end of each line and without a byte order mark. It
-// fails if the text has more than limit bytes in UTF-8. It passes on invalid UTF-8; see [CheckUTF8].
-func Read(file fs.File, limit int) ([]byte, error) {
-	text, width, err := decode(bufio.NewReader(file))
-	if err != nil {
-		return nil, err
-	}
+// Read returns a whole file in UTF-8, with LF at the end of each line and without a byte order mark. It fails if the
+// text has zero bytes, or more than limit bytes in UTF-8. It passes on invalid UTF-8; see [CheckUTF8].
+func Read(file fs.File, limit int) (_ []byte, err error) {
 	tooLarge := fmt.Errorf("the file is larger than %d bytes", limit)
-	if info, err := file.Stat(); err == nil && info.Size() > int64(width)*int64(limit) {
+	if info, err := file.Stat(); err == nil && info.Size() > 2*int64(limit+1) { // too large even in UTF-16
 		return nil, tooLarge
 	}
+	text := Decode(file, encoding.Nop)
 	// A pipe or a device has no size. The parts are joined last, so a refusal costs the limit only once.
 	var parts [][]byte
 	for size := 0; !errors.Is(err, io.EOF); {
@@ -32,9 +30,12 @@ func Read(file fs.File, limit int) ([]byte, error) {
 		}
 		parts = append(parts, part.Bytes())
 	}
-	data := withoutMark(bytes.Join(parts, nil))
+	data := bytes.Join(parts, nil)
 	if bytes.IndexByte(data, '\r') >= 0 {
 		data = bytes.ReplaceAll(bytes.ReplaceAll(data, []byte("\r\n"), []byte("\n")), []byte("\r"), []byte("\n"))
+	}
+	if i := bytes.IndexByte(data, 0); i >= 0 {
+		return nil, fmt.Errorf("line %d %w", 1+bytes.Count(data[:i], []byte("\n")), ErrZeroBytes)
 	}
 	return data, nil
 }

@@ -56,11 +56,9 @@ On a cluster, a record with an id also uses --wait to wait for a late answer.
 --latest replaces a delayed record with the same id. If that record has entered
 its partition, the new record is sent, too.
 
-Text may be UTF-8, UTF-16 or UTF-32, and lines may end with LF, CR LF or CR.
-  - Other text needs --encoding, for example windows-1252 for Excel's "ANSI".
-    A byte order mark of UTF-8 or UTF-16 overrides that flag.
-  - Without such a mark, UTF-16 and UTF-32 are recognized only in a file that begins
-    with an ASCII character. Otherwise add, for example, --encoding utf-16le.
+Text is UTF-8, or UTF-16 with a byte order mark. Lines may end with LF, CR LF or CR.
+  - Other text needs --encoding, for example windows-1252 for Excel's "ANSI", or
+    utf-16le. A byte order mark overrides that flag. UTF-32 is not supported.
   - --whole without --encoding sends the bytes unchanged if they come from standard
     input, or if the broker has the option binary.`,
 		Example: `  eventbroker send orders.db orders '{"id": 7}' --key customer-3

@@ -35,10 +35,6 @@ func (a *app) sendFile(ctx context.Context, t *target, f *sendFlags) error {
 		return err
 	}
 	content := func() io.Reader { return io.NewSectionReader(file, 0, size) }
-	if f.input.encoding != nil && isUnmarkedUTF8(content()) {
-		return usagef("%q looks like UTF-8, so leave out --encoding; nothing was sent\n"+
-			"If it really is %s, send it through standard input", path, f.input.encodingName)
-	}
 	if n, err := f.dryRun(ctx, t, content()); err != nil {
 		failure := &sendFailure{cause: err, at: inputPosition{number: n}}
 		return fmt.Errorf("%s: %w", path, a.sendFailed(f.newResult(), f, failure, f.input.fromLine))

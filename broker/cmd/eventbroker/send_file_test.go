@@ -30,14 +30,15 @@ func TestSendFile_AsPeopleSaveIt(t *testing.T) {
 	}
 	for _, c := range []struct{ encoding, content, want string }{
 		{"Windows-1252", "Zo\xeb \x80\r\n", "Zoë €"},
-		{"850", "Zo\x89\r\n", "Zoë"},
+		{"cp850", "Zo\x89\r\n", "Zoë"},
 		{"macintosh", "Zo\x91\r", "Zoë"},
-		{"cp932", "\x92\x8d\x95\xb6", "注文"},
+		{"shift_jis", "\x92\x8d\x95\xb6", "注文"},
 		{"utf-16le", "\xe8\x6c\x87\x65\n\x00", "注文"},
-		{"utf-16", "\x00a\x00b\x00\n", "ab"},
+		{"utf-16", "\xfe\xff\x00a\x00b\x00\n", "ab"},
+		{"UTF-16BE", "\x00a\x00b\x00\n", "ab"},
 		{"Shift_JIS", "\x92\x8d\x1a", "注"},
 		{"utf-8", "Zoë\ufffd", "Zoë\ufffd"},
-		{"latin-1", "\ufeffZoë", "Zoë"},
+		{"latin1", "\ufeffZoë", "Zoë"},
 	} {
 		r, sent := f.sendFile(c.content, "--encoding", c.encoding)
 		assert.Equal(t, []string{c.want}, sent, "%s: %s", c.encoding, r.err)
@@ -46,20 +47,43 @@ func TestSendFile_AsPeopleSaveIt(t *testing.T) {
 	assert.Contains(t, f.payloads("--limit", "0"), "café")
 }
 
+// Read as UTF-8, the bytes of the last line are a word, a tab and a final LF.
+func TestSendFile_BigEndianUTF16ThatResemblesUTF8(t *testing.T) {
+	const content = "\xfe\xff\x7b\x2c\x4e\x00\x88\x4c\x00\n\x51\x77\x67\x09\x4e\x09\x5e\x74\x4e\xe5\x4e\x0a"
+	r, sent := newFixture(t, 1).sendFile(content)
+	assert.Equal(t, []string{"第一行", "具有三年以上"}, sent, r.err)
+}
+
+func TestSend_NamesTheEncodingsThatItCannotRead(t *testing.T) {
+	f := newFixture(t, 1)
+	for _, text := range []string{"Zoë\nb\n", "\nZoë"} {
+		for name, content := range textfiletest.Unreadable(text) {
+			fromFile, _ := f.sendFile(content)
+			for _, r := range []result{fromFile, f.pipe(strings.NewReader(content))} {
+				assert.Equal(t, exitFailed, r.code, name)
+				assert.Contains(t, r.err, "UTF-32, or UTF-16 without a byte order mark", name)
+			}
+		}
+	}
+	assert.Zero(t, f.status().Sent)
+}
+
 func TestSendFile_SendsNothingIfALineIsBad(t *testing.T) {
 	f := newFixture(t, 1)
 	for _, c := range []struct{ content, flags, message string }{
 		{"a\nZo\xeb\n", "", "line 2: it is not UTF-8; name the input's encoding"},
 		{"a\nb\x00\n\x00", "", "line 2: it has zero bytes"},
 		{"a\n\x92\n", "--encoding shift_jis", "line 2: it is not valid in --encoding shift_jis"},
-		{"a\nZoë\n", "--encoding cp1252", "like UTF-8, so leave out --encoding"},
+		{"\x00a\x00b\x00\n", "--encoding utf-16", "add --encoding utf-16le or utf-16be"},
+		{"a\x00\x00\x00", "--encoding utf-32", "convert UTF-32 to UTF-8 first"},
+		{"\x1f\x8b\x08\x00", "", "compressed, binary"},
 		{"{\"id\": 1}\n{}\n", "--id-field id", "line 2: it lacks the field"},
 		{"{\"k\": 1}\n{}\n", "--key-field k", `line 2: it lacks the field "k" for --key-field`},
 		{"{\"k\": 1}\n{\"k\": null}\n", "--key-field k", `line 2: its field "k" must be a number, or a string`},
 		{"{\"k\": 1}\nann\n", "--key-field k", `not a JSON object, so it has no field "k" for --key-field`},
 		{"{\"k\": 1}\n", "--key-field k --id-field id", `line 1: it lacks the field "id" for --id-field`},
 		{"a\nb\n" + strings.Repeat("x", 1<<20), "--key k --wait 1h", "line 3: invalid argument"},
-		{"\xff\xfea\x00\n\x00bcde\r\n", "", "goes on in another encoding"},
+		{"\xff\xfea\x00\n\x00b", "", "line 2: the text begins as UTF-16, but is damaged"},
 		{"", "--whole", "the file is empty"},
 		{"a\n" + strings.Repeat("x", 1<<20+1), "", "line 2: it is longer"},
 	} {
@@ -69,7 +93,7 @@ func TestSendFile_SendsNothingIfALineIsBad(t *testing.T) {
 		assert.NotContains(t, r.err, "--from-line", "that would skip the good lines")
 		assert.Empty(t, sent, c.message)
 	}
-	_, sent := f.sendFile("\xeb\nb\n", "--from-line", "2")
+	_, sent := f.sendFile("\xeb\n"+strings.Repeat("x", 3<<20)+"\nb\n", "--from-line", "3")
 	assert.Equal(t, []string{"b"}, sent)
 }
 

@@ -1,7 +1,7 @@
 package main
 
 import (
-	"bufio"
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -13,12 +13,15 @@ import (
 
 	"github.com/spf13/pflag"
 	"golang.org/x/text/encoding"
-	"golang.org/x/text/encoding/unicode"
-	"golang.org/x/text/transform"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/figure"
 	"github.com/eventbroker/eventbroker/broker/textfile"
 )
+
+var errBinary = errors.New("the input is not text: it is compressed, binary, UTF-32, or UTF-16 without a byte order " +
+	"mark; unpack it, save it as UTF-8, or add --encoding utf-16le or utf-16be. " +
+	"A binary payload needs --whole, and a broker with the option binary")
 
 var errIndented = errors.New("the input looks like indented JSON, but send makes a record of each line; " +
 	"to send it as one record, add --whole")
@@ -34,7 +37,7 @@ type sendInput struct {
 	fromLine     int
 	whole        bool
 
-	encoding encoding.Encoding // nil for Unicode that textfile recognizes
+	encoding encoding.Encoding // of a text without a byte order mark; nil for UTF-8
 	limits   broker.Options
 }
 
@@ -128,31 +131,56 @@ func (in *sendInput) payloads(source io.Reader) iter.Seq2[string, error] {
 				return
 			}
 		}
-		if len(in.args) > 0 {
-			return
-		}
-		switch text, err := in.decode(bufio.NewReaderSize(source, chunkBytes)); {
-		case err != nil:
-			yield("", err)
+		switch {
+		case in.hasLines():
+			in.readLines(source, yield)
 		case in.whole:
-			yield(readWhole(text, in.limits.MaxPayload, in.isText()))
-		default:
-			lines(text, in.limits.MaxPayload)(yield)
+			yield(in.readWhole(source))
 		}
 	}
 }
 
-// decode converts the source to UTF-8, unless its bytes are meant as they are.
-func (in *sendInput) decode(source *bufio.Reader) (*bufio.Reader, error) {
-	switch {
-	case in.encoding != nil:
-		return bufio.NewReader(transform.NewReader(source, unicode.BOMOverride(in.encoding.NewDecoder()))), nil
-	case in.isText():
-		return textfile.Decode(source)
-	case in.whole:
-		return source, nil
+// readLines yields each line, also a blank one. It goes on after a longLineError, and ends after any other error. If
+// the source fails, the line that it has begun is lost.
+func (in *sendInput) readLines(source io.Reader, yield func(string, error) bool) {
+	lines := textfile.NewLinesIn(source, cmp.Or(in.encoding, encoding.Nop), in.limits.MaxPayload)
+	for isFirst, goesOn := true, true; goesOn; {
+		line, err := lines.NextOrBlank()
+		switch isLast := errors.Is(err, io.EOF); {
+		case isFirst && bytes.IndexByte(line, 0) >= 0:
+			yield("", errBinary)
+			return
+		case errors.Is(err, textfile.ErrLongLine):
+			goesOn = yield("", longLineError(in.limits.MaxPayload))
+		case isLast && len(line) == 0:
+			return
+		case err != nil && !isLast:
+			yield("", err)
+			return
+		default:
+			goesOn = yield(string(line), nil)
+		}
+		isFirst = isFirst && len(line) == 0
 	}
-	return textfile.DecodeMarked(source)
+}
+
+// readWhole returns all of the source as one payload.
+func (in *sendInput) readWhole(source io.Reader) (string, error) {
+	if in.isText() {
+		source = textfile.Decode(source, cmp.Or(in.encoding, encoding.Nop))
+	}
+	payload, err := io.ReadAll(io.LimitReader(source, int64(in.limits.MaxPayload)+1))
+	if len(payload) > in.limits.MaxPayload {
+		return "", longLineError(in.limits.MaxPayload)
+	}
+	return string(payload), err
+}
+
+// A longLineError has the limit that a payload exceeds.
+type longLineError int
+
+func (e longLineError) Error() string {
+	return "it is longer than the broker's max_payload of " + figure.Count(int(e), "byte")
 }
 
 // checkPayload refuses a part of the input that would become a broken record.
@@ -170,7 +198,7 @@ func (in *sendInput) checkPayload(payload string, isFirst bool) error {
 	case payload == "" && in.hasFile():
 		return errors.New("the file is empty")
 	case hasZeros && in.whole:
-		return errors.New("it has zero bytes, so it is not text; a binary file needs a broker with the option binary")
+		return errBinary
 	case hasZeros:
 		return fmt.Errorf("it %w", textfile.ErrZeroBytes)
 	case in.encoding != nil && strings.ContainsRune(payload, utf8.RuneError): // the decoder replaces invalid bytes

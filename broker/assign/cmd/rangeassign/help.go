@@ -11,8 +11,8 @@ reads FILE, or standard input if FILE is missing or -. Each line is one of:
   # ...                       a comment; it may also follow COUNT, HEX or INSTANCE
 
 Fields are separated by spaces or tabs, and have no quotes. Empty lines are
-ignored. The input may be UTF-8, UTF-16 or UTF-32, with any line ends. A line has
-at most 16 MiB.
+ignored. The input may be UTF-8, or UTF-16 with a byte order mark, with any line
+ends. A line has at most 16 MiB.
 
 Members are printed in Kafka's order: first static members by instance ID, then
 the others by member ID. A member without partitions has a minus. Names with

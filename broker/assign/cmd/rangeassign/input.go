@@ -83,9 +83,11 @@ func (g *group) readLine(number int, line string) error {
 		return g.readTopic(number, fields[1:])
 	case "member":
 		return g.readMember(number, fields[1:])
-	default:
-		return fmt.Errorf("begins with %.32q in place of topic or member", keyword)
 	}
+	if !utf8.ValidString(keyword) {
+		return fmt.Errorf("is not UTF-8: %w", textfile.ErrEncoding)
+	}
+	return fmt.Errorf("begins with %.32q in place of topic or member", keyword)
 }
 
 func (g *group) readTopic(number int, fields []string) error {

@@ -62,6 +62,12 @@ func TestEncodingsAndLineEnds(t *testing.T) {
 		_, stdout, stderr := rangeassign(input)
 		assert.Equal(t, "é: a=0,1,2\n", stdout+stderr, how)
 	}
+	for how, input := range textfiletest.Unreadable("# a group\ntopic a 3\nmember m " + toA + "\n") {
+		code, stdout, stderr := rangeassign(input)
+		assert.Equal(t, exitInput, code, how)
+		assert.Empty(t, stdout, how)
+		assert.Contains(t, stderr, "has zero bytes", how)
+	}
 }
 
 func TestWarnings(t *testing.T) {
@@ -119,9 +125,11 @@ func TestMalformedInput(t *testing.T) {
 		{"topic a 1.0", `standard input: line 1: COUNT: "1.0" is not an integer from 0 through 10000000`},
 		{"topic \xff 1", "standard input: line 1: NAME: is not UTF-8: save it as UTF-8"},
 		{"topic a 1\nt\x00o\x00p\x00", "standard input: line 2: " +
-			"has zero bytes, so it is probably UTF-16, which >> appends in PowerShell 5: save it as UTF-8"},
-		{"#\x00topic a 1\n", "standard input: line 1: " +
-			"the text begins as UTF-16, but is damaged or goes on in another encoding: save it as UTF-8"},
+			"has zero bytes, so it is binary, UTF-32, or UTF-16 without a byte order mark, " +
+			"as >> appends it in PowerShell 5: save it as UTF-8"},
+		{"\xff\xfe#\x00a", "standard input: line 1: " +
+			"the text begins as UTF-16, but is damaged or has the replacement character U+FFFD: save it as UTF-8"},
+		{"\x89PNG\r\n", "standard input: line 1: is not UTF-8: save it as UTF-8"},
 		{"topic a 1\ntopic a 1", `standard input: line 2: NAME: "a" was given in line 1`},
 		{"topic a 10000000\n\ntopic b 1",
 			"standard input: line 3: COUNT: there are more than 10000000 partitions in all"},
