@@ -18,7 +18,7 @@ func TestCluster_CreateLikeAt(t *testing.T) {
 	replica, err := natscluster.StartReplica(t.Context(), server, "shop", natscluster.ReplicaOptions{})
 	require.NoError(t, err)
 	t.Cleanup(func() { assert.NoError(t, replica.Close()) })
-	checkCreateLikeAt(t, server+"/shop", 256<<20)
+	checkCreate(t, server+"/shop", 256<<20)
 }
 
 func TestCluster_Commands(t *testing.T) {
@@ -27,15 +27,16 @@ func TestCluster_Commands(t *testing.T) {
 	require.NoError(t, err)
 	t.Cleanup(func() { assert.NoError(t, replica.Close()) })
 	address := server + "/shop"
-	assert.Contains(t, run(t, "create", address, "orders").err, "add --new-broker")
+	assert.Contains(t, run(t, "create", address, "orders").err, "name its groups")
+	assert.Contains(t, run(t, "create", address, "orders", "billing", "--partitions", "2").err, "needs --order")
 	assert.Contains(t, run(t, "status", address).err, "the cluster runs, but has no event broker yet",
 		"a query must not create the broker")
-	ok(t, "create", address, "orders", "billing", "mail", "report", "shipping", "--new-broker", "--partitions", "1",
-		"--capacity", "10")
 
-	b, err := natscluster.ConnectExisting(t.Context(), server, "shop", natscluster.Options{})
+	// Unlike create, Connect makes a broker without max_bytes.
+	b, err := natscluster.Connect(t.Context(), server, "shop", 10, natscluster.Options{})
 	require.NoError(t, err)
 	t.Cleanup(func() { assert.NoError(t, b.Close()) })
+	ok(t, "create", address, "orders", "billing", "mail", "report", "shipping", "--order", "partition")
 	f := &fixture{b, t, address, time.Now().Add(-3 * time.Hour)}
 	f.makeTrouble()
 	f.checkTrouble(troubleText(t))
@@ -46,12 +47,12 @@ func TestCluster_Commands(t *testing.T) {
 
 	t.Setenv("NATS_URL", server)
 	f.home = "nats:///shop"
-	assert.Equal(t, "1 dead letter redelivered.\n", ok(t, "redeliver", f.home, "orders", "shipping"))
+	assert.Equal(t, "1 dead letter redelivered.\n", ok(t, "redeliver", f.home, "orders", "shipping", "--all"))
 	ok(t, "seek", f.home, "orders", "mail", "--to", "end", "--yes")
-	ok(t, "delete", f.home, "orders", "report", "--yes")
+	ok(t, "delete", f.home, "orders", "--group", "report", "--yes")
 	assert.Zero(t, f.pipe(strings.NewReader("a\nb\n")).code)
 	assert.Equal(t, []string{"a", "b"}, f.payloads("mail"))
-	assert.Contains(t, run(t, f.on("create", "late", "--retain", "1d")...).err, "needs --retain-bytes")
+	assert.Contains(t, run(t, f.on("create", "mail", "--retain", "1d")...).err, "needs --retain-bytes")
 	ok(t, f.on("retain", "--for", "1d", "--max-bytes", "1MB")...)
 	for _, group := range []string{"billing", "mail", "shipping"} {
 		ok(t, f.on("seek", group, "--to", "end", "--yes")...)
@@ -72,7 +73,7 @@ func TestCluster_Commands(t *testing.T) {
 	assert.Equal(t, "Forgot 1 id.\n", ok(t, f.on("forget", "2", "--yes")...))
 	assert.Equal(t, []string{"billing", "mail", "shipping"}, groupNames(f.status()))
 
-	ok(t, "create", f.home, "import", "billing", "--partitions", "1")
+	ok(t, "create", f.home, "import", "billing")
 	r := runWith(t.Context(), &app{in: asInput(numbered(30)...)}, "send", f.home, "import")
 	assert.Contains(t, r.err, "Sent 10 records, and nothing from line 11 on.")
 }

@@ -5,11 +5,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
@@ -24,11 +24,8 @@ type createFlags struct {
 	idWindow   time.Duration
 	retention  retentionFlags
 	start      string
-	likeAt     bool
-	newBroker  bool
 	capacity   int
 	limits     broker.Options
-	settings   *pflag.FlagSet // the flags for capacity and limits, which only a new broker takes
 	given      func(flag string) bool
 }
 
@@ -39,7 +36,7 @@ type createPlan struct {
 	status    event.TopicStatus // empty if the topic is missing
 	retention event.Retention
 	groups    []string
-	order     event.Order  // empty with --like-at and without --order
+	order     event.Order  // empty without --order; then an existing group may have any order
 	start     *event.Start // nil without --start
 }
 
@@ -47,15 +44,16 @@ func (a *app) createCommand() *cobra.Command {
 	var f createFlags
 	cmd := &cobra.Command{
 		Use:   "create BROKER TOPIC [GROUP...]",
-		Short: "create a topic or groups",
-		Long: `create adds groups to a topic. With --like-at it creates all that is missing, as a
-program does with "at" and "create": the broker, the topic, and groups ordered by key.
+		Short: "create a broker, a topic or groups",
+		Long: `create makes all that is missing, as a program does with "at" and "create": the broker,
+the topic, and groups that are ordered by key. A missing broker or topic needs a GROUP
+or --partitions, so that a typo creates nothing. A new group needs --order if you give
+--partitions, or if the topic has a group that is ordered by partition.
+
 What exists already stays as it is, except that --id-window, --retain and
 --retain-bytes also change an existing topic. It asks before the topic forgets ids or
-drops records.
-
-Without --like-at, a new topic needs --partitions, a new broker needs --new-broker, and
-groups are ordered by partition. That suits programs that use "open" or "connect".
+drops records. --capacity and the flags after it are for a new broker. An existing
+broker must have the same values; to change them, see eventbroker copy.
 
 Without a history, a topic deletes a record when all its groups have read it, so
 create every group before you send. A new group begins at the first retained record,
@@ -63,21 +61,15 @@ unless --start says otherwise. A group that is ordered by key reads ahead, so cr
 warns if the new group misses records that such a group has not settled.
 
 ` + timeHelp,
-		Example: `  eventbroker create orders.db orders billing shipping --like-at
-  eventbroker create orders.db audit archive --like-at --order partition --partitions 8
+		Example: `  eventbroker create orders.db orders billing shipping
+  eventbroker create orders.db audit archive --order partition --partitions 8
   eventbroker create orders.db orders --id-window 24h --retain 7d --retain-bytes 10GB
-  eventbroker create orders.db orders report --like-at --start yesterday`,
+  eventbroker create orders.db orders report --start yesterday`,
 		GroupID:           groupRepair,
 		Args:              arguments,
 		ValidArgsFunction: a.complete,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			h, err := parseHome(args[0])
-			f.settings.VisitAll(func(flag *pflag.Flag) {
-				if flag.Changed && !f.newBroker && !f.likeAt {
-					err = usagef("--%s needs --new-broker or --like-at; "+
-						"to change the settings of a broker, see eventbroker copy", flag.Name)
-				}
-			})
 			if err != nil {
 				return err
 			}
@@ -92,30 +84,17 @@ warns if the new group misses records that such a group has not settled.
 // add declares the flags, in the order of the help.
 func (f *createFlags) add(cmd *cobra.Command) {
 	flags := cmd.Flags()
-	settings := pflag.NewFlagSet("", pflag.ContinueOnError)
-	f.settings = settings
+	flags.SortFlags = false
 	f.given = flags.Changed
-	flags.BoolVar(&f.likeAt, "like-at", false, `create all that is missing, with the defaults of "at"`)
-	flags.IntVar(&f.partitions, "partitions", 0,
-		"create the topic with `N` partitions, from 1 through 64 (--like-at: 1)")
-	flags.StringVar(&f.order, "order", string(event.ByPartition),
-		"the `ORDER` of the groups' records: partition or key (--like-at: key)")
+	flags.IntVar(&f.partitions, "partitions", 1, "create the topic with `N` partitions, from 1 through 64")
+	flags.StringVar(&f.order, "order", "", "the `ORDER` of the groups' records: key or partition (new group: key)")
 	flags.DurationVar(&f.idWindow, "id-window", 0, "remember the id of each record for this `TIME` (new topic: 1h)")
 	f.retention.add(flags, "retain", "retain-bytes")
 	flags.StringVar(&f.start, "start", "", "the `PLACE` at which new groups begin: oldest, end or a time")
-	flags.BoolVar(&f.newBroker, "new-broker", false, "create the broker if it is missing, with the next settings")
-	settings.IntVar(&f.capacity, "capacity", 0,
-		"`N` records in a partition (file or --like-at: 1,000,000; otherwise required)")
-	settings.IntVar(&f.limits.MaxPayload, "max-payload", 0,
-		"`BYTES` of a record (file or --like-at: 1,048,576; otherwise 1,024)")
-	settings.Int64Var(&f.limits.MaxBytes, "max-bytes", 0,
-		"`BYTES` of all records (cluster with --like-at: 256MiB; otherwise no limit)")
-	settings.BoolVar(&f.limits.Binary, "binary", false, "allow payloads that are not UTF-8")
-	settings.BoolVar(&f.limits.KafkaLimits, "kafka-limits", false,
-		"allow dots, longer names and a capacity above 1,000 (file or --like-at: on)")
-	flags.SortFlags = false
-	settings.SortFlags = false
-	flags.AddFlagSet(settings)
+	flags.IntVar(&f.capacity, "capacity", 0, "`N` records in a partition (default 1,000,000)")
+	flags.IntVar(&f.limits.MaxPayload, "max-payload", 0, "`BYTES` of a record (default 1,048,576)")
+	flags.Int64Var(&f.limits.MaxBytes, "max-bytes", 0, "`BYTES` of all records (cluster: 256MiB; file: no limit)")
+	flags.BoolVar(&f.limits.Binary, "binary", false, "allow payloads that are not UTF-8")
 	_ = cmd.RegisterFlagCompletionFunc("order",
 		cobra.FixedCompletions([]string{"partition", "key"}, cobra.ShellCompDirectiveNoFileComp))
 	_ = cmd.RegisterFlagCompletionFunc("start", completeStart)
@@ -137,7 +116,7 @@ func (a *app) create(ctx context.Context, h home, f *createFlags, topic string, 
 		}
 		plan.start = &start
 	}
-	b, err := a.openForCreate(ctx, h, f, topic, groups)
+	b, err := a.openForCreate(ctx, h, f, &plan)
 	if err != nil {
 		return err
 	}
@@ -150,6 +129,9 @@ func (a *app) create(ctx context.Context, h home, f *createFlags, topic string, 
 	if err := checkNames(broker.Limits(b.Options()), topic, groups); err != nil {
 		return err
 	}
+	if err := plan.checkOrder(f); err != nil {
+		return err
+	}
 	if err := a.confirmCreate(ctx, h, b.Options(), f, &plan); err != nil {
 		return err
 	}
@@ -159,17 +141,11 @@ func (a *app) create(ctx context.Context, h home, f *createFlags, topic string, 
 	return a.createMissing(b, f, &plan)
 }
 
-// readFlags validates the flags that need neither the broker nor the clock, and fills in the defaults of --like-at.
+// readFlags validates the flags that need neither the broker nor the clock.
 func (p *createPlan) readFlags(f *createFlags) error {
 	p.order = event.Order(strings.ToLower(strings.TrimSpace(f.order)))
-	if p.order != event.ByPartition && p.order != event.ByKey {
+	if f.given("order") && p.order != event.ByPartition && p.order != event.ByKey {
 		return usagef("--order must be partition or key")
-	}
-	if f.likeAt && !f.given("order") {
-		p.order = "" // as in a program: an existing group may have any order, and a new group is ordered by key
-	}
-	if f.likeAt && !f.given("partitions") {
-		f.partitions = 1
 	}
 	if err := checkLongDuration("id-window", f.idWindow); err != nil {
 		return err
@@ -177,17 +153,38 @@ func (p *createPlan) readFlags(f *createFlags) error {
 	return f.retention.check()
 }
 
+const createAdvice = "name its groups, or add --partitions 1"
+
+// mayCreateTopic reports whether the command line shows that a missing topic is meant. Otherwise it may be a typo.
+func (p *createPlan) mayCreateTopic(f *createFlags) bool {
+	return len(p.groups) > 0 || f.given("partitions")
+}
+
+// checkOrder refuses a new group without --order where order by key may surprise, because only order by partition
+// needs several partitions, and the order of a group cannot be changed.
+func (p *createPlan) checkOrder(f *createFlags) error {
+	existing := groupNames(p.status)
+	firstNew := slices.IndexFunc(p.groups, func(group string) bool { return !slices.Contains(existing, group) })
+	other := slices.IndexFunc(p.status.Groups, func(g event.GroupStatus) bool { return g.Order == event.ByPartition })
+	const needsOrder = "the new group %s needs --order partition or --order key, because %s; nothing was created"
+	switch {
+	case p.order != "" || firstNew < 0:
+		return nil
+	case f.given("partitions"):
+		return usagef(needsOrder, p.groups[firstNew], "--partitions is given")
+	case other >= 0:
+		return usagef(needsOrder, p.groups[firstNew], "the group "+existing[other]+" is ordered by partition")
+	}
+	return nil
+}
+
 // findTopic completes the plan with the state of the topic. It returns nil if the topic is missing and may be created.
 func (p *createPlan) findTopic(b *event.Broker, h home, f *createFlags) (*target, error) {
 	t, err := findTarget(b, h, []string{p.topic})
 	p.isMissing = errors.As(err, new(*nameError))
 	switch {
-	case p.isMissing && !f.given("partitions") && !f.likeAt: // the name may be mistyped
-		what := "the topic " + p.topic
-		if len(p.groups) > 0 {
-			what += " with the groups " + strings.Join(p.groups, ", ")
-		}
-		return nil, fmt.Errorf("%w\nTo create %s, add --partitions N or --like-at", err, what)
+	case p.isMissing && !p.mayCreateTopic(f):
+		return nil, fmt.Errorf("%w\nTo create the topic, %s", err, createAdvice)
 	case p.isMissing:
 		return nil, nil
 	case err != nil:

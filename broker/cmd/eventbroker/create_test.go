@@ -14,23 +14,35 @@ import (
 )
 
 func TestCreate_LikeAt(t *testing.T) {
-	checkCreateLikeAt(t, filepath.Join(t.TempDir(), "shop.db"), 0)
+	checkCreate(t, filepath.Join(t.TempDir(), "shop.db"), 0)
 }
 
 func TestCreate_WarnsInTheOrderOfTheGroups(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "shop.db")
-	ok(t, "create", path, "orders", "billing", "--like-at")
-	assert.Regexp(t, `(?s)audit is ordered by partition.*mail is ordered by partition`,
-		run(t, "create", path, "orders", "audit", "mail").err)
+	ok(t, "create", path, "orders", "mail", "audit")
+	assert.Regexp(t, `(?s)has not moved mail.*has not moved audit`,
+		run(t, "create", path, "orders", "mail", "audit", "--start", "end").err)
 }
 
-func checkCreateLikeAt(t *testing.T, address string, maxBytes int64) {
-	ok(t, "create", address, "orders.v1", "billing", "--like-at", "--retain", "1d")
-	assert.Contains(t, run(t, "create", address, "orders.v1", "audit").err, "audit is ordered by partition, unlike")
-	assert.Contains(t, ok(t, "create", address, "orders.v1", "audit", "report", "--like-at", "--start", "end"),
-		"The group audit exists already.")
+func TestCreate_DemandsAnOrderOnlyForANewGroup(t *testing.T) {
+	f := &fixture{t: t, home: filepath.Join(t.TempDir(), "shop.db")}
+	ok(t, f.on("create", "billing", "--partitions", "4", "--order", "key")...)
+	ok(t, f.on("create", "billing", "--partitions", "4")...)
+	r := run(t, f.on("create", "billing", "mail", "--partitions", "4", "--id-window", "5h")...)
+	assert.Equal(t, exitUsage, r.code)
+	assert.Contains(t, r.err, "the new group mail needs --order")
+	assert.Contains(t, ok(t, f.on("create", "mail", "--id-window", "2h")...),
+		"Its id window is 2h0m0s, and was 1h0m0s.\nCreated the group mail.")
+}
+
+func checkCreate(t *testing.T, address string, maxBytes int64) {
+	ok(t, "create", address, "orders.v1", "billing", "--retain", "1d")
+	ok(t, "create", address, "orders.v1", "audit", "--order", "partition")
+	ok(t, "create", address, "orders.v1", "audit", "billing")
+	assert.Contains(t, run(t, "create", address, "orders.v1", "report").err, "the group audit is ordered by partition")
+	ok(t, "create", address, "orders.v1", "report", "--order", "key", "--start", "end")
 	ok(t, "retain", address, "orders.v1", "--for", "2d")
-	assert.Contains(t, run(t, "create", address, "other", "--like-at", "--capacity", "5").err, "created with 1000000")
+	assert.Contains(t, run(t, "create", address, "other", "g", "--capacity", "5").err, "created with 1000000")
 
 	b, err := eventbroker.At(t.Context(), address, eventbroker.Options{})
 	require.NoError(t, err)

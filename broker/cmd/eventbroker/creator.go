@@ -2,7 +2,6 @@ package main
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
@@ -71,8 +70,6 @@ func (c *creator) createTopic() (err error) {
 // only the new retention may keep.
 func (c *creator) createGroups() (err error) {
 	f, plan := c.flags, c.plan
-	// Without these two flags, a new group is ordered by partition, although the user has not asked for that.
-	hasSurprisingOrder := !f.likeAt && !f.given("order") && slices.ContainsFunc(plan.status.Groups, isByKey)
 	groups := []creation{} // not nil, which would be null in JSON
 	for _, group := range plan.groups {
 		var created bool
@@ -85,11 +82,6 @@ func (c *creator) createGroups() (err error) {
 			return fmt.Errorf("group %s: %w\n%s", group, err, c.text())
 		}
 		groups = append(groups, c.describe("group", group, created))
-		if created && hasSurprisingOrder {
-			c.warn("%s is ordered by partition, unlike other groups of %s, so one failing record holds up its "+
-				"whole partition\nFor order by key, delete the group, and create it with --order key. "+
-				"--order partition avoids this warning.", group, plan.topic)
-		}
 		if !created && plan.start != nil {
 			c.warn("--start has not moved %s, because the group exists; see eventbroker seek", group)
 		}
@@ -119,5 +111,3 @@ func (c *creator) warn(format string, args ...any) {
 }
 
 func (c *creator) text() string { return strings.Join(c.lines, "\n") }
-
-func isByKey(g event.GroupStatus) bool { return g.Order == event.ByKey }

@@ -64,7 +64,7 @@ func TestCluster_ALostPage(t *testing.T) {
 	t.Cleanup(func() { assert.NoError(t, replica.Close()) })
 	t.Setenv("NATS_URL", as("client"))
 	const address = "nats:///shop"
-	ok(t, "create", address, "orders", "billing", "--new-broker", "--partitions", "2", "--capacity", "10",
+	ok(t, "create", address, "orders", "billing", "--order", "partition", "--partitions", "2", "--capacity", "10",
 		"--max-payload", "50000")
 	b, err := natscluster.ConnectExisting(t.Context(), as("client"), "shop", natscluster.Options{})
 	require.NoError(t, err)

@@ -19,14 +19,11 @@ type loss struct {
 
 func (a *app) deleteCommand() *cobra.Command {
 	cmd := &cobra.Command{
-		Use:   "delete BROKER TOPIC [GROUP]",
+		Use:   "delete BROKER TOPIC",
 		Short: "delete a group, or a whole topic",
 		Long: `delete --group deletes a group with its progress and its dead letters. --whole-topic
 deletes the topic with all records, its history and its groups. delete says how much
-that is, and asks. If more has arrived by the time you answer, it deletes nothing.
-
-Without either flag, it deletes the GROUP, or the topic if the GROUP is missing.
-Avoid that form in scripts, because a variable may be empty.`,
+that is, and asks. If more has arrived by the time you answer, it deletes nothing.`,
 		Example: `  eventbroker delete orders.db orders --group old-report
   eventbroker delete orders.db trial --whole-topic --yes`,
 		GroupID:           groupRepair,
@@ -36,20 +33,17 @@ Avoid that form in scripts, because a variable may be empty.`,
 	flags := cmd.Flags()
 	group := flags.String("group", "", "delete only this `GROUP`")
 	wholeTopic := flags.Bool("whole-topic", false, "delete the topic with all its groups")
-	_ = cmd.RegisterFlagCompletionFunc("group", a.complete)
+	_ = cmd.RegisterFlagCompletionFunc("group", a.completeName)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		if flags.Changed("group") {
-			args = append(args, *group)
-		}
-		switch groups := args[2:]; {
-		case flags.Changed("group") && *group == "":
+		switch hasGroup := flags.Changed("group"); {
+		case hasGroup && *group == "":
 			return usagef("--group is empty; nothing was changed")
-		case len(groups) > 1:
-			return usagef("--group excludes a GROUP; run the command once for each group")
-		case *wholeTopic && len(groups) > 0:
-			return usagef("--whole-topic excludes a group")
-		case flags.Changed("whole-topic") && !*wholeTopic && len(groups) == 0:
-			return usagef("--whole-topic=false needs --group")
+		case hasGroup && *wholeTopic:
+			return usagef("--whole-topic excludes --group")
+		case hasGroup:
+			args = append(args, *group)
+		case !*wholeTopic:
+			return usagef("say what to delete, with --group GROUP or --whole-topic")
 		}
 		return a.withTarget(cmd.Context(), args, func(t *target) error { return a.delete(cmd.Context(), t) })
 	}

@@ -14,13 +14,13 @@ func TestDelete_CountsDelayedRecords(t *testing.T) {
 	f := newFixture(t, 1, "billing", "mail", "report")
 	f.sendDue(0, time.Hour)
 	f.sendDue(0, -time.Hour)
-	r := typed(t, "y\n", func() { f.publishDue("mail") }, "delete", f.home, "orders", "billing")
+	r := typed(t, "y\n", func() { f.publishDue("mail") }, "delete", f.home, "orders", "--group", "billing")
 	assert.Contains(t, r.err,
 		"with 0 unsettled records, 0 dead letters and 0 members.\nThe group also misses 2 delayed")
 	assert.Contains(t, r.out, "with 1 unsettled record, 0 dead letters and 0 members.\nThe group also misses 1 delayed")
 
 	f.sendDue(0, -time.Hour)
-	r = typed(t, "y\n", func() { f.publishDue("mail") }, "delete", f.home, "orders", "--json")
+	r = typed(t, "y\n", func() { f.publishDue("mail") }, "delete", f.home, "orders", "--whole-topic", "--json")
 	assert.JSONEq(t, `{"topic": "orders", "records": 2, "delayed": 1, "groups": 2, "lag": 4, "dead_letters": 0,
 		"members": 1, "history": 0}`, r.out, r.err)
 }
@@ -39,7 +39,7 @@ func TestDelete_DestroysNoMoreThanWasAgreed(t *testing.T) {
 			require.NoError(t, err)
 		},
 	} {
-		for _, names := range [][]string{{"orders"}, {"orders", "billing"}} {
+		for _, names := range [][]string{{"orders", "--whole-topic"}, {"orders", "--group", "billing"}} {
 			f := newFixture(t, 1, "billing", "keeper")
 			f.send("", "a", "b")
 			f.settle("billing", event.Ack, "")
@@ -49,6 +49,6 @@ func TestDelete_DestroysNoMoreThanWasAgreed(t *testing.T) {
 		}
 	}
 	f := newFixture(t, 1)
-	r := typed(t, "y\n", func() { ok(t, "create", f.home, "orders", "new") }, "delete", f.home, "orders")
+	r := typed(t, "y\n", func() { ok(t, "create", f.home, "orders", "new") }, "delete", f.home, "orders", "--whole-topic")
 	assert.Contains(t, r.err, "nothing was deleted")
 }

@@ -52,7 +52,7 @@ func TestFind_InvitesNoRepairOfAHandledRecord(t *testing.T) {
 	ok(t, f.on("forget", "a", "--yes")...)
 	f.sendJobs("a")
 	f.settle("billing", event.Ack, "")
-	ok(t, f.on("create", "shipping")...)
+	ok(t, f.on("create", "shipping", "--order", "partition")...)
 	assert.Equal(t, `The record with the id "a" has partition 0, offset 1.
   billing: handled
   shipping: dropped, because the group was added later
@@ -84,10 +84,10 @@ func TestAnUnhandledRecordCanBeSentAgain(t *testing.T) {
 	for name, end := range map[string]func(f *fixture) []string{
 		"discard": func(f *fixture) []string {
 			f.settle("billing", event.Reject, "")
-			return f.on("discard", "billing", "--yes")
+			return f.on("discard", "billing", "--all", "--yes")
 		},
 		"seek":   func(f *fixture) []string { return f.on("seek", "billing", "--to", "end", "--yes") },
-		"delete": func(f *fixture) []string { return f.on("delete", "billing", "--yes") },
+		"delete": func(f *fixture) []string { return f.on("delete", "--group", "billing", "--yes") },
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := newFixture(t, 1, "billing").withShortHome()

@@ -91,7 +91,7 @@ func (h home) explain(err error) error {
 	}
 	if !h.isCluster() {
 		invalid, ok := errors.AsType[*broker.ArgumentError](err)
-		if ok && invalid.Argument == "path" && strings.HasSuffix(invalid.Reason, errDenied.Error()) {
+		if ok && strings.HasSuffix(invalid.Reason, errDenied.Error()) {
 			return fmt.Errorf("%w\nRun the command as the user of the workers, or as another user with that right", err)
 		}
 		return err

@@ -22,7 +22,7 @@ func TestCommands_CreateNoFileAtAMistypedAddress(t *testing.T) {
 		"memory": "only its own process",
 	} {
 		for _, args := range [][]string{
-			{"create", target, "orders", "--new-broker", "--partitions", "1"},
+			{"create", target, "orders", "--partitions", "1"},
 			{"backup", f.home, target}, {"restore", backup, target}, {"copy", f.home, target},
 		} {
 			r := run(t, args...)

@@ -119,7 +119,7 @@ func TestCreate_SetsTheIDWindow(t *testing.T) {
 	f := newFixture(t, 1)
 	assert.NotRegexp(t, `IDS|"ids"|id_window`, ok(t, "status", f.home)+ok(t, "status", f.home, "--json"))
 	assert.Equal(t, "Created the topic other.\nIts id window is 0s.\nCreated the group g.\n",
-		ok(t, "create", f.home, "other", "g", "--partitions", "1", "--id-window", "0"))
+		ok(t, "create", f.home, "other", "g", "--id-window", "0"))
 	assert.Equal(t, "The topic orders exists already.\nIts id window is 30m0s, and was 1h0m0s.\n",
 		ok(t, "create", f.home, "orders", "--id-window", "30m"), "it has no ids to forget")
 

@@ -18,7 +18,7 @@ func TestFlagsAsPeopleTypeThem(t *testing.T) {
 	folder := t.TempDir()
 	t.Setenv("HOME", folder)
 	t.Setenv("USERPROFILE", folder)
-	ok(t, "create", "~/o.db", "orders", "billing", "--new-broker", "--partitions", "012", "--order", "KEY",
+	ok(t, "create", "~/o.db", "orders", "billing", "--partitions", "012", "--order", "KEY",
 		"--capacity", "2,000,000", "--max-payload", "64KiB", "--max-bytes", "1 GB", "--binary=no")
 	assert.Contains(t, ok(t, "send", "~/o.db", "orders", "x", "--partition", "010"), "partition 10,")
 	assert.Contains(t, ok(t, "send", "~/o.db", "orders", "x", "--delay", "7d"), "delayed by 168h")
@@ -98,12 +98,12 @@ func TestAReasonIsFoundAsItIsShown(t *testing.T) {
 		ok(t, "dead-letters", f.home, "orders", "billing", "--count"))
 	assert.Empty(t, f.reasons("--reason", "nline2"))
 	assert.Equal(t, []string{"line1\nline2"}, f.reasons("--reason", `line1\nline2`))
-	assert.Contains(t, ok(t, "redeliver", f.home, "orders", "billing", "1", "--reason", `1\nl`), "1 dead letter ")
+	assert.Contains(t, ok(t, f.on("redeliver", "billing", "--number=1", "--reason", `1\nl`)...), "1 dead letter ")
 }
 
 func TestASuggestedCommandKeepsWideSpaces(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "a\u00a0\u3000\u200db.db")
-	ok(t, "create", path, "orders", "billing", "--partitions", "1", "--new-broker")
+	ok(t, "create", path, "orders", "billing", "--partitions", "1", "--order", "partition")
 	ok(t, "send", path, "orders", "x")
 	assert.Contains(t, shellWord(path), filepath.Base(path))
 	assert.Contains(t, ok(t, "status", path), "eventbroker peek "+shellWord(path))

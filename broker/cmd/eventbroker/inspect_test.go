@@ -226,7 +226,7 @@ func TestRecordsOutsideThePartitionsAreShown(t *testing.T) {
 
 		f.settle("billing", event.Reject, "")
 		f.send("", "waits")
-		ok(t, "redeliver", f.home, "orders", "billing")
+		ok(t, "redeliver", f.home, "orders", "billing", "--all")
 		assert.Equal(t, "Not listed: 1 dead letter that the group gets again.\n"+delayed,
 			run(t, "peek", f.home, "orders", "billing").err)
 	}

@@ -98,7 +98,7 @@ func (a *app) execute(ctx context.Context, args []string) int {
 		started = true
 		a.hasTimeout = cmd.Flags().Changed("timeout")
 		a.inspects = cmd.GroupID == groupInspect
-		return cmp.Or(a.checkWords(cmd, args), a.checkGlobalFlags())
+		return cmp.Or(checkWords(cmd, args), a.checkGlobalFlags())
 	}
 	root.SetArgs(args)
 	root.SetOut(a.out)

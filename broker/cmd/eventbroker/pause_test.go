@@ -68,7 +68,7 @@ func TestResume_SuggestsRetryOnlyForABackoff(t *testing.T) {
 
 func TestStatus_SuggestsResumeForAFullPartition(t *testing.T) {
 	t.Chdir(t.TempDir())
-	ok(t, "create", "orders.db", "orders", "billing", "--partitions", "1", "--new-broker", "--capacity", "1")
+	ok(t, "create", "orders.db", "orders", "billing", "--partitions", "1", "--order", "partition", "--capacity", "1")
 	ok(t, "pause", "orders.db", "orders", "billing")
 	ok(t, "send", "orders.db", "orders", "a")
 	r := run(t, "status", "orders.db", "--check")

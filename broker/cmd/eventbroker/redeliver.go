@@ -16,14 +16,12 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/figure"
 )
 
-const choiceHelp = `Choose the dead letters with --number, --reason or --all. Without these flags, the
-command takes the NUMBERs, or all dead letters if the NUMBER is missing. Avoid that
-form in scripts, because a variable may be empty. --reason also finds a text with
-escapes, as dead-letters shows it.`
+const choiceHelp = `Choose the dead letters with --number, --reason or --all. --reason also finds a text
+with escapes, as dead-letters shows it.`
 
 func (a *app) redeliverCommand() *cobra.Command {
 	return a.withDeadLetters(&cobra.Command{
-		Use:   "redeliver BROKER TOPIC GROUP [NUMBER...]",
+		Use:   "redeliver BROKER TOPIC GROUP",
 		Short: "deliver dead letters again",
 		Long: `redeliver delivers dead letters to their group again, before other records and with
 fresh attempts. Fix the cause first. Later records of their keys may be handled
@@ -46,7 +44,7 @@ for the rest.
 
 func (a *app) discardCommand() *cobra.Command {
 	return a.withDeadLetters(&cobra.Command{
-		Use:   "discard BROKER TOPIC GROUP [NUMBER...]",
+		Use:   "discard BROKER TOPIC GROUP",
 		Short: "delete dead letters",
 		Long: `discard deletes dead letters of a group. It counts them, and asks. Dead letters that
 arrive after the count stay. After an interruption, run it again for the rest.
@@ -99,25 +97,22 @@ func (a *app) withDeadLetters(
 	cmd.Args = arguments
 	cmd.ValidArgsFunction = a.complete
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		named := slices.Concat(*named, args[3:])
-		switch takesAll := len(named) == 0 && *reason == ""; {
+		switch takesAll := len(*named) == 0 && *reason == ""; {
 		case flags.Changed("reason") && strings.Trim(*reason, " ") == "": // perhaps empty variables of the shell
 			return usagef("--reason is empty; to take all dead letters, write --all instead")
-		case slices.Contains(named, ""):
+		case slices.Contains(*named, ""):
 			return usagef("--number is empty; nothing was changed")
-		case flags.Changed("number") && len(args) > 3:
-			return usagef("--number takes one number, but %q is left over; repeat the flag for each", args[3])
 		case *all && !takesAll:
-			return usagef("--all excludes a number and --reason")
-		case flags.Changed("all") && !*all && takesAll:
-			return usagef("--all=false needs --number or --reason")
+			return usagef("--all excludes --number and --reason")
+		case !*all && takesAll:
+			return usagef("choose the dead letters with --number N, --reason TEXT or --all")
 		}
 		which := ""
 		if *reason != "" {
 			which = ", whose reason contains " + strconv.Quote(*reason)
 		}
-		return a.withTarget(cmd.Context(), args[:3], func(t *target) error {
-			numbers, err := t.chooseNumbers(cmd.Context(), named, *reason, which)
+		return a.withTarget(cmd.Context(), args, func(t *target) error {
+			numbers, err := t.chooseNumbers(cmd.Context(), *named, *reason, which)
 			if err != nil {
 				return err
 			}

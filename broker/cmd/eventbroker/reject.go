@@ -191,7 +191,7 @@ func (a *app) reportRejected(ctx context.Context, t *target, name recordName, af
 	}
 	letter := t.lastLetter(ctx, name, after, limit)
 	text := fmt.Sprintf("Rejected the record %s.", name)
-	if letter == nil { // without a number, redeliver and discard would take all dead letters
+	if letter == nil { // redeliver and discard would need its number
 		text += "\n" + field("see more", a.commandLine("dead-letters", t.home, t.names()))
 	} else {
 		text += " It is now a dead letter.\n"

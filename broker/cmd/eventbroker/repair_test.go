@@ -20,10 +20,10 @@ func TestDestroyingNeedsAYes(t *testing.T) {
 	f.send("", "a", "b", "c")
 	before := f.status()
 	for consequence, args := range map[string][]string{
-		"deletes 2 dead letters of the group billing":           {"discard", f.home, "orders", "billing"},
+		"deletes 2 dead letters of the group billing":           {"discard", f.home, "orders", "billing", "--all"},
 		"skip 3 records for good":                               {"seek", f.home, "orders", "billing", "--to", "end"},
-		"with 3 unsettled records, 2 dead letters and 1 member": {"delete", f.home, "orders", "billing"},
-		"the topic orders, with 3 records":                      {"delete", f.home, "orders"},
+		"with 3 unsettled records, 2 dead letters and 1 member": {"delete", f.home, "orders", "--group", "billing"},
+		"the topic orders, with 3 records":                      {"delete", f.home, "orders", "--whole-topic"},
 	} {
 		piped := runWith(t.Context(), &app{in: strings.NewReader("y\n")}, args...)
 		for _, r := range []result{piped, typed(t, "n\n", nil, args...), typed(t, "\n", nil, args...),
@@ -38,13 +38,13 @@ func TestDestroyingNeedsAYes(t *testing.T) {
 
 func TestCtrlCEndsAWaitForInput(t *testing.T) {
 	f := newFixture(t, 1)
-	for _, command := range []string{"delete", "send"} {
+	for _, args := range [][]string{f.on("delete", "--whole-topic"), f.on("send")} {
 		ctx, interrupt := context.WithCancel(t.Context())
 		r := runWith(ctx, &app{interactive: true, in: readerFunc(func([]byte) (int, error) {
 			interrupt()
 			<-t.Context().Done()
 			return 0, io.EOF
-		})}, command, f.home, "orders")
+		})}, args...)
 		assert.Equal(t, exitInterrupted, r.code, r.err)
 	}
 	assert.Zero(t, f.status().Sent)
@@ -55,9 +55,9 @@ func TestRedeliver(t *testing.T) {
 	f.deadLetters("timed out", "declined", "timed out", "lost", "late")
 	assert.Equal(t, "2 dead letters redelivered.\n",
 		ok(t, "redeliver", f.home, "orders", "billing", "--reason", "timed"))
-	assert.Equal(t, "1 dead letter redelivered.\n", ok(t, "redeliver", f.home, "orders", "billing", "4", "4"))
+	assert.Equal(t, "1 dead letter redelivered.\n", ok(t, f.on("redeliver", "billing", "--number=4", "--number=4")...))
 	assert.Equal(t, []string{"declined", "late"}, f.reasons())
-	assert.JSONEq(t, `{"redelivered": 2}`, ok(t, "redeliver", f.home, "orders", "billing", "--json"))
+	assert.JSONEq(t, `{"redelivered": 2}`, ok(t, "redeliver", f.home, "orders", "billing", "--all", "--json"))
 	assert.Equal(t, 5, f.group("billing").Lag)
 }
 
@@ -78,7 +78,7 @@ func TestSeek(t *testing.T) {
 	assert.JSONEq(t, `{"moved": [{"partition": 0, "from": 0, "to": 2, "skipped": 2, "repeated": 0}]}`,
 		ok(t, append(seek, "--partition", "0", "--to", "2", "--yes", "--json")...))
 	assert.Equal(t, []string{"c"}, f.payloads("billing"))
-	assert.Contains(t, ok(t, append(seek, "--to", "earliest", "--yes")...), "get 2 settled records again")
+	assert.Contains(t, ok(t, append(seek, "--to", "oldest", "--yes")...), "get 2 settled records again")
 
 	r := typed(t, "y\n", func() {
 		f.settle("billing", event.Ack, "")
@@ -112,23 +112,23 @@ func TestSeek_CountsTheRecordsOfAGroupByKey(t *testing.T) {
 func TestCreate(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "new.db")
 	assert.Equal(t, "Created the topic orders.\nCreated the group billing.\n",
-		ok(t, "create", path, "orders", "billing", "--partitions", "3", "--new-broker", "--capacity", "7"))
+		ok(t, "create", path, "orders", "billing", "--partitions", "3", "--order", "partition", "--capacity", "7"))
 	assert.JSONEq(t, `{"topic": {"name": "orders", "created": false},
 		"groups": [{"name": "billing", "created": false}, {"name": "mail", "created": true}]}`,
-		ok(t, "create", path, "orders", "billing", "mail", "--json"))
+		ok(t, "create", path, "orders", "billing", "mail", "--order", "partition", "--json"))
 	assert.Contains(t, ok(t, "status", path, "--json"), `"partitions":3,"capacity":7`)
 }
 
 func TestDelete(t *testing.T) {
 	f := newFixture(t, 1, "billing", "mail")
-	r := typed(t, "yes\n", func() { f.send("", "new") }, "delete", f.home, "orders")
+	r := typed(t, "yes\n", func() { f.send("", "new") }, "delete", f.home, "orders", "--whole-topic")
 	assert.Equal(t, exitFailed, r.code)
 	assert.Contains(t, r.err, "more has arrived")
-	assert.Zero(t, typed(t, "Y\n", nil, "delete", f.home, "orders", "mail").code)
-	assert.Equal(t, exitUsage, run(t, "delete", f.home, "orders", "", "--yes").code,
+	assert.Zero(t, typed(t, "Y\n", nil, "delete", f.home, "orders", "--group", "mail").code)
+	assert.Equal(t, exitUsage, run(t, "delete", f.home, "orders", "--group", "", "--yes").code,
 		"an empty group must not mean the topic")
 	assert.Equal(t, []string{"billing"}, groupNames(f.status()))
-	assert.Contains(t, ok(t, "delete", f.home, "orders", "--yes"), "Deleted the topic orders, with 1 record")
+	assert.Contains(t, ok(t, f.on("delete", "--whole-topic", "--yes")...), "Deleted the topic orders, with 1 record")
 	assert.Regexp(t, `^The broker has no topics\.\n\nBroker: .+\n$`, ok(t, "status", f.home))
 }
 
@@ -154,7 +154,7 @@ func TestSend(t *testing.T) {
 
 func TestSend_StopsAtTheFirstFailure(t *testing.T) {
 	f := &fixture{t: t, home: filepath.Join(t.TempDir(), "small.db")}
-	ok(t, "create", f.home, "orders", "--new-broker", "--partitions", "1", "--capacity", "4", "--max-payload", "1024")
+	ok(t, "create", f.home, "orders", "--partitions", "1", "--capacity", "4", "--max-payload", "1024")
 	check := func(r result, message string) {
 		t.Helper()
 		require.NotZero(t, r.code)

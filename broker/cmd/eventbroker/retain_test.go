@@ -74,7 +74,7 @@ func TestRetain_AsksBeforeItDrops(t *testing.T) {
 
 func TestRetain_OffLeavesWhatAGroupReplays(t *testing.T) {
 	f := withHistory(t)
-	ok(t, f.on("create", "report", "--start", "oldest")...)
+	ok(t, f.on("create", "report", "--order", "partition", "--start", "oldest")...)
 	const stays = `\.\nThe group report replays the history, so the records that it has yet to read stay`
 	assert.Regexp(t, `down to 1 byte`+stays, run(t, f.on("retain", "--max-bytes", "1")...).err)
 	assert.Regexp(t, `keeps no history.\n.*3 records.*`+stays, ok(t, f.on("retain", "--off", "--yes")...))
@@ -103,7 +103,7 @@ func TestCreate_WithAHistoryAndAStart(t *testing.T) {
 			assert.Equal(t, event.Order(order), f.group(order+start).Order)
 		}
 	}
-	ok(t, f.on("create", "plain")...)
+	ok(t, f.on("create", "plain", "--order", "partition")...)
 	r := run(t, f.on("create", "plain", "--start", "2d")...)
 	assert.Regexp(t, `(?s)^--start 2d is \d{4}-.*\(2 days ago\).*has not moved plain`, r.err)
 	assert.Equal(t, []string{"new"}, f.payloads("plain"))
@@ -155,7 +155,7 @@ func TestSeek_ToATimeNamesWhatItDoesNotSkip(t *testing.T) {
 	f := newFixture(t, 1, "billing")
 	ok(t, f.on("retain", "--for", "7d")...)
 	f.deadLetters("declined")
-	ok(t, f.on("redeliver", "billing")...)
+	ok(t, f.on("redeliver", "billing", "--all")...)
 	f.send("", "waits")
 	const hint = "\nNot skipped: 1 redelivered dead letter."
 	assert.Contains(t, run(t, f.seekArgs("billing", "--to", "1h")...).err, "skip 1 record."+hint)
@@ -187,7 +187,7 @@ func TestSeek_ToATime(t *testing.T) {
 		{"30m", "(30 min ago)", 1},
 		{"0m", "(0 s ago)", 0},
 		{"2", "", 2},
-		{"earliest", "", 4},
+		{"oldest", "", 4},
 		{"now", "(0 s ago)", 0},
 		{"1d", "(24 h ago)", 4},
 	} {
@@ -251,7 +251,7 @@ func TestPeek_IntoTheHistory(t *testing.T) {
 	check()
 	f.moveGroup("billing", 0, 4)
 	check()
-	ok(t, f.on("delete", "billing", "--yes")...)
+	ok(t, f.on("delete", "--group", "billing", "--yes")...)
 	check()
 }
 
@@ -293,13 +293,13 @@ func TestSeekAndPeek_CountADelayedRecordFromWhenItWasDue(t *testing.T) {
 
 func TestStatus_AReplayIsNotBehind(t *testing.T) {
 	f := withHistory(t)
-	ok(t, f.on("create", "report", "--start", "oldest")...)
+	ok(t, f.on("create", "report", "--order", "partition", "--start", "oldest")...)
 	f.settle("report", event.Ack, "")
 	assert.Regexp(t, `\norders +report +1 +3 +replay `, ok(t, f.on("status", "report", "--check")...))
 }
 
 func TestDelete_CountsTheHistory(t *testing.T) {
 	f := withHistory(t)
-	assert.NotContains(t, run(t, f.on("delete", "billing")...).err, "history")
-	assert.Contains(t, run(t, f.on("delete")...).err, "and its history of 3 records.")
+	assert.NotContains(t, run(t, f.on("delete", "--group", "billing")...).err, "history")
+	assert.Contains(t, run(t, f.on("delete", "--whole-topic")...).err, "and its history of 3 records.")
 }

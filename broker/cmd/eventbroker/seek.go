@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -82,7 +81,7 @@ func (a *app) readSeek(t *target, only *int, to string) (s remote.Seek, err erro
 	to = strings.TrimSpace(to)
 	offset, notOffset := cmdline.Number(to)
 	_, notTime := cmdline.Instant(to, time.Now())
-	isOffset := notOffset == nil && (notTime != nil || isNumeric(to)) // 5m is five minutes
+	isOffset := notOffset == nil && notTime != nil // 5m is five minutes
 	switch {
 	case to == "":
 		return s, usagef(choices)
@@ -108,17 +107,10 @@ func isNumeric(text string) bool { return strings.Trim(text, "0123456789., ") ==
 // suggestTime adds advice to the refusal of an offset that could be meant as a time.
 func suggestTime(err error, to string) error {
 	isRefused := errors.As(err, new(usageError)) || errors.Is(err, broker.ErrInvalidArgument)
-	if !isRefused || !isNumeric(to) {
+	if !isRefused || !isNumeric(to) || len(to) < len("20260301") {
 		return err
 	}
-	_, notOffset := cmdline.Number(to)
-	t, notTime := cmdline.Instant(to, time.Now())
-	if notOffset != nil || notTime != nil {
-		return err
-	}
-	seconds := strconv.FormatFloat(float64(t.UnixMilli())/1e3, 'f', -1, 64)
-	return fmt.Errorf("%w\nA number is an offset, but %s looks like a Unix time or a date. For %s, write --to %s", err,
-		to, t.Format(cmdline.InstantLayout), shellWord("@"+seconds))
+	return fmt.Errorf("%w\nA number is an offset. Write a Unix time as @SECONDS, and a date as 2026-03-01", err)
 }
 
 // seekTarget returns the fields To and Offset of a seek to the start.

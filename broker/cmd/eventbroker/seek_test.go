@@ -43,7 +43,7 @@ func TestSeek_KnowsTheWordsOfOtherTools(t *testing.T) {
 	f := newFixture(t, 1, "billing", "keeper")
 	f.send("", "a", "b")
 	for to, from := range map[string]string{
-		"end": "earliest", "latest": "beginning", "NEWEST": "Start", "End": "OLDEST",
+		"end": "oldest", "End": "OLDEST",
 	} {
 		assert.Contains(t, ok(t, f.seekArgs("billing", "--to", to, "--yes")...), "skip 2 records")
 		assert.Contains(t, ok(t, f.seekArgs("billing", "--to", from, "--yes")...), "get 2 settled records")
@@ -61,7 +61,7 @@ func TestSeek_MovesAllPartitionsOrNone(t *testing.T) {
 		f.sendTo(partition)
 		f.moveGroup("billing", partition, 1)
 	}
-	r := typed(t, "y\n", func() { f.moveGroup("keeper", 1, 1) }, f.seekArgs("billing", "--to", "earliest")...)
+	r := typed(t, "y\n", func() { f.moveGroup("keeper", 1, 1) }, f.seekArgs("billing", "--to", "oldest")...)
 	assert.Equal(t, exitFailed, r.code)
 	assert.Contains(t, r.err, "nothing was changed")
 	assert.Contains(t, r.err, "partition 1 allows 1 (earliest) through 1 (end), but not 0")
@@ -148,7 +148,7 @@ func TestSeek_ToTheEndExplainsTheRestOfTheLag(t *testing.T) {
 		ok(t, "create", f.home, "orders", "billing", "--order", order)
 		f.deadLetters("declined", "declined")
 		f.send("", "a", "b", "c")
-		ok(t, "redeliver", f.home, "orders", "billing")
+		ok(t, "redeliver", f.home, "orders", "billing", "--all")
 		f.take("billing")
 		require.Equal(t, 5, f.group("billing").Lag)
 		assert.Contains(t, ok(t, f.seekArgs("billing", "--to", "end", "--yes")...),
@@ -182,7 +182,7 @@ func TestSeek_AUnixTimeNeedsItsMark(t *testing.T) {
 	f.then = f.then.Add(time.Second)
 	f.send("", "late")
 	seek := func(to string) result { return run(t, "seek", f.home, "orders", "billing", "--yes", "--to", to) }
-	assert.Contains(t, seek("1700000001000").err, "write --to "+shellWord("@1700000001"))
+	assert.Contains(t, seek("1700000001000").err, "Write a Unix time as @SECONDS")
 	assert.Zero(t, seek("@1700000001").code)
 	assert.Equal(t, []string{"late"}, f.payloads("billing"))
 }

@@ -32,7 +32,7 @@ func asInput(lines ...string) io.Reader { return strings.NewReader(strings.Join(
 // newLimited returns a fixture whose broker has these flags of create. Only commands can use it.
 func newLimited(t *testing.T, flags ...string) *fixture {
 	f := &fixture{t: t, home: filepath.Join(t.TempDir(), "small.db")}
-	ok(t, append([]string{"create", f.home, "orders", "billing", "--like-at"}, flags...)...)
+	ok(t, append([]string{"create", f.home, "orders", "billing", "--order", "key"}, flags...)...)
 	return f
 }
 

@@ -119,7 +119,7 @@ func TestSendFile_Whole(t *testing.T) {
 	assert.Equal(t, content, binary.take("billing").Payload)
 
 	text := &fixture{t: t, home: filepath.Join(t.TempDir(), "text.db")}
-	ok(t, "create", text.home, "orders", "--like-at", "--max-payload", "4")
+	ok(t, "create", text.home, "orders", "--partitions", "1", "--max-payload", "4")
 	r, sent := text.sendFile(content, "--whole")
 	assert.Equal(t, []string{"{\r\n}"}, sent, r.err)
 }

@@ -17,21 +17,24 @@ import (
 )
 
 const timeHelp = `A time is 90min or 2h (ago), yesterday, 14:00, '2026-03-01 14:00', @SECONDS of Unix
-time, or a date from a log. It is local, unless a zone such as UTC, +01:00 or
-Europe/Berlin follows. In each partition, it means the first record that was sent then
-or later. A delayed record counts from when it was due.`
+time, RFC 3339, or the output of date. It is local, unless a zone such as UTC, +01:00
+or Europe/Berlin follows. In each partition, it means the first record that was sent
+then or later. A delayed record counts from when it was due.`
 
-var completeStart = cobra.FixedCompletions([]string{"end", "oldest", "earliest", "today", "yesterday"},
+var completeStart = cobra.FixedCompletions([]string{"end", "oldest", "today", "yesterday"},
 	cobra.ShellCompDirectiveNoFileComp)
+
+// namedStart reads the words for the oldest record and the end.
+func namedStart(text string) (_ event.Start, isNamed bool) {
+	start, isNamed := map[string]event.Start{"oldest": event.Oldest, "end": event.End}[strings.ToLower(text)]
+	return start, isNamed
+}
 
 // readStart reads the value of a flag as a word for the oldest record or the end, or else like [app.readInstant].
 // others names what the flag takes besides a time.
 func (a *app) readStart(flag, text, others string) (event.Start, error) {
-	switch strings.ToLower(strings.TrimSpace(text)) {
-	case "end", "latest", "newest":
-		return event.End, nil
-	case "oldest", "earliest", "beginning", "start":
-		return event.Oldest, nil
+	if start, isNamed := namedStart(strings.TrimSpace(text)); isNamed {
+		return start, nil
 	}
 	t, err := a.readInstant(flag, text)
 	switch {

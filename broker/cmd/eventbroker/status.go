@@ -28,7 +28,7 @@ type problem struct {
 
 // A suggestion is a command line that a user can paste.
 type suggestion struct {
-	Purpose string `json:"purpose"` // scripts may select by it, so a released text stays
+	Purpose string `json:"purpose"` // scripts may select by it
 	Command string `json:"command"`
 }
 

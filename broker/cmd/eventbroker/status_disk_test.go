@@ -95,7 +95,7 @@ func TestStatus_AHistoryThatWasCutShort(t *testing.T) {
 	b, err := file.Open(path, file.Options{MaxPayload: 1000, MaxBytes: 10_000})
 	require.NoError(t, err)
 	defer b.Close() //nolint:errcheck // always nil
-	ok(t, "create", path, "orders", "billing", "--partitions", "1")
+	ok(t, "create", path, "orders", "billing", "--order", "partition")
 	ok(t, "retain", path, "orders", "--max-bytes", "1000000")
 	for i := range 20 {
 		if i == 5 {
@@ -119,8 +119,8 @@ HISTORY CUT SHORT: topic orders
 // EX-58
 func TestStatus_WarnsBeforeMaxBytes(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "orders.db")
-	ok(t, "create", path, "orders", "--like-at", "--max-bytes", "1000")
-	ok(t, "create", path, "empty", "--like-at")
+	ok(t, "create", path, "orders", "--partitions", "1", "--max-bytes", "1000")
+	ok(t, "create", path, "empty", "--partitions", "1")
 	ok(t, "send", path, "orders", strings.Repeat("x", 800))
 	assert.Regexp(t, `(?s)NEARLY FULL\n.*topic orders.*copy\s+--max-bytes.*Used: 856 bytes of 1.0 kB`,
 		ok(t, "status", path, "empty"))

@@ -42,7 +42,7 @@ func threeServers(t *testing.T) (*natstest.Cluster, string) {
 	require.NoError(t, err)
 	t.Cleanup(func() { assert.NoError(t, replica.Close()) })
 	address := c.URL() + "/shop"
-	ok(t, "create", address, "orders", "billing", "--new-broker", "--partitions", "1", "--capacity", "10",
+	ok(t, "create", address, "orders", "billing", "--order", "partition", "--partitions", "1", "--capacity", "10",
 		"--timeout", "2m")
 	return c, address
 }

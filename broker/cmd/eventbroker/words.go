@@ -38,7 +38,7 @@ func argumentName(cmd *cobra.Command, index int) string {
 var existingNames = regexp.MustCompile(`^\S+ BROKER( \[?(TOPIC|GROUP)\]?)*$`)
 
 // checkWords refuses a command line that cobra accepts, but with another meaning than the user probably intends.
-func (a *app) checkWords(cmd *cobra.Command, words []string) error {
+func checkWords(cmd *cobra.Command, words []string) error {
 	values := []string{"true", "false"}
 	if cmd.Name() == "create" { // elsewhere these are ordinary payloads, but a new group would keep all records
 		values = append(values, "yes", "no", "on", "off", "0", "1")
@@ -52,24 +52,20 @@ func (a *app) checkWords(cmd *cobra.Command, words []string) error {
 	if err := checkValuesAreWhole(cmd, words); err != nil {
 		return err
 	}
-	return a.checkStrayWords(cmd, words)
+	return checkStrayWords(cmd, words)
 }
 
-// checkStrayWords warns of a word that may be an argument or a part of a flag's value, as in "x --key John Smith".
-// Scripts for earlier versions may mean that word as an argument. So it is an error only with --like-at, which those
-// versions lack.
-func (a *app) checkStrayWords(cmd *cobra.Command, words []string) error {
+// checkStrayWords refuses a word that may be an argument or a part of a flag's value, as in "x --key John Smith" or
+// "--start yesterday noon".
+func checkStrayWords(cmd *cobra.Command, words []string) error {
 	for _, use := range cmdline.FlagsBeforeArguments(cmd.Flags(), words) {
 		name := argumentName(cmd, use.Before-1)
-		if !interruptsList(cmd, use) && (use.Flag.Name != "reason" || name != "NUMBER") {
-			continue
+		_, isNamed := namedStart(use.Value)
+		followsTime := use.Flag.Name == "start" && !isNamed && name == "GROUP"
+		if followsTime || interruptsList(cmd, use) {
+			return usagef("%.40q would be a separate %s; if it belongs to --%s, put the whole value in quotes; "+
+				"otherwise put it before the flag", address.WithoutPasswords(use.Next[0], words), name, use.Flag.Name)
 		}
-		doubt := fmt.Sprintf("%.40q counts as a separate %s; if it belongs to --%s, put the whole value in quotes",
-			address.WithoutPasswords(use.Next[0], words), name, use.Flag.Name)
-		if cmd.Flags().Changed("like-at") {
-			return usagef("%s; otherwise put it next to the other groups", doubt)
-		}
-		a.warn("%s", doubt)
 	}
 	return nil
 }

@@ -22,13 +22,11 @@ func TestNoFlagTakesHalfAValue(t *testing.T) {
 		"HOST:PORT": "127.0.0.1: 0", "ORDER": "by key", "NAME=VALUE": "name=" + text,
 		"CURSOR": text, "GROUP": text, "ID": text, "KEY": text, "NAME": text, "TEXT": text,
 	}
-	// "--key John Smith" is also a valid way to send Smith.
-	onlyWarns := []string{"send --key", "send --header", "send --id-field", "send --key-field"}
 	f := newFixture(t, 2, "billing")
 	f.deadLetters("declined")
 	t.Chdir(t.TempDir())
 	require.NoError(t, os.WriteFile("my file", nil, 0o600))
-	names := map[string]string{"BROKER": f.home, "TOPIC": "orders", "GROUP": "billing", "NUMBER": "1"}
+	names := map[string]string{"BROKER": f.home, "TOPIC": "orders", "GROUP": "billing"}
 
 	for _, cmd := range (&app{}).rootCommand().Commands() {
 		if cmd.DisableFlagParsing { // a replica refuses every argument
@@ -48,10 +46,6 @@ func TestNoFlagTakesHalfAValue(t *testing.T) {
 				flag.Value.Type() != "stringArray"
 			before := f.status()
 			r := run(t, slices.Concat(line, []string{"--" + flag.Name}, strings.Fields(value))...)
-			if slices.Contains(onlyWarns, name) {
-				assert.Contains(t, r.err, `warning: "Smith" counts as a separate PAYLOAD`, name)
-				return
-			}
 			require.Equal(t, exitUsage, r.code, name)
 			assert.Equal(t, before, f.status(), name)
 			if isRead {
@@ -72,7 +66,7 @@ func TestHalfAValueCreatesNothing(t *testing.T) {
 		"--max-bytes": "10 GB", "--max-payload": "64 KiB", "--capacity": "100 000", "--start": "yesterday 2 pm",
 		"--id-window": "2 hours",
 	} {
-		r := run(t, slices.Concat([]string{"create", path, "t", "--like-at", flag}, strings.Fields(value+" g"))...)
+		r := run(t, slices.Concat([]string{"create", path, "t", flag}, strings.Fields(value+" g"))...)
 		assert.Equal(t, exitUsage, r.code, flag)
 		assert.Contains(t, r.err, "write "+flag+" "+shellWord(value))
 		assert.NoFileExists(t, path)
@@ -82,7 +76,7 @@ func TestHalfAValueCreatesNothing(t *testing.T) {
 func TestArgumentsMayFollowAValue(t *testing.T) {
 	f := newFixture(t, 2)
 	for _, line := range []string{
-		"create --partitions 2 100", "create --start today mail", "peek --limit 1 100",
+		"create --order key --partitions 2 100", "create --start end mail", "peek --limit 1 100",
 		"send --partition 1 100", "send --partition 1 --key k a b", "send --partition 1 --wait 1h 30",
 		"send --partition 1 --wait 1h -- 30m",
 	} {
@@ -118,8 +112,6 @@ func TestAnEmptyVariableWidensNoRepair(t *testing.T) {
 		}
 	}
 	assert.Contains(t, run(t, "discard", f.home, "orders", "billing", "--reason", " ", "--yes").err, "is empty")
-	assert.Contains(t, run(t, "delete", f.home, "orders", "", "--yes").err, "GROUP is empty")
-	assert.Contains(t, run(t, "discard", f.home, "orders", "billing", "", "--yes").err, "NUMBER is empty")
 	assert.Equal(t, before, f.status())
 }
 

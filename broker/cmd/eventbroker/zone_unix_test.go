@@ -24,7 +24,7 @@ func TestALocalTimeIsInTheZoneOfTZ(t *testing.T) {
 	require.NoError(t, err)
 	folder := t.TempDir()
 	path, zoneFile := filepath.Join(folder, "orders.db"), filepath.Join(folder, "zone")
-	ok(t, "create", path, "orders", "billing", "--like-at")
+	ok(t, "create", path, "orders", "billing")
 	ok(t, "send", path, "orders", "a pen")
 	oneHourEast := "TZif" + strings.Repeat("\x00", 35) + "\x01\x00\x00\x00\x04" + "\x00\x00\x0e\x10\x00\x00CET\x00"
 	require.NoError(t, os.WriteFile(zoneFile, []byte(oneHourEast), 0o600))

@@ -146,8 +146,7 @@ func TestCheckWhole(t *testing.T) {
 		"--start yesterday at 2 pm mail":       "yesterday at 2 pm",
 		"--start 2h ago":                       "2h ago",
 		"--start 2:30 pm":                      "2:30 pm",
-		"--start yesterday 14":                 "yesterday 14",
-		"--start yesterday evening":            "yesterday evening",
+		"--start 1 Mar 2026 mail":              "1 Mar 2026",
 		"--start 14:00 EST":                    "14:00 EST",
 		"--start Wed Dec 30 02:00:00 UTC 2026": "Wed Dec 30 02:00:00 UTC 2026",
 

@@ -25,10 +25,7 @@ var abbreviations = map[string]string{
 	"ET": "", "CT": "", "MT": "", "PT": "", "GST": "", "SGT": "", "BRT": "",
 }
 
-var (
-	onlyOffset = regexp.MustCompile(`(?i)^` + utcOffset + `$`)
-	initial    = regexp.MustCompile(`(?:^|[/_])[a-z]`)
-)
+var onlyOffset = regexp.MustCompile(`(?i)^` + utcOffset + `$`)
 
 // LocalZone returns [time.Local], or the zone that TZ describes with a rule of POSIX, such as CST-8. Go reads such a
 // rule only at the end of a zone's file (RFC 9636), so LocalZone puts an empty file before it.
@@ -53,25 +50,25 @@ func ignoredZone() string {
 }
 
 // inZone returns the only instant at which the clocks of the zone show this time.
-func (f timeFields) inZone(now time.Time) (time.Time, error) {
-	location, err := readZone(f["zone"], now.Location())
+func (w *wallTime) inZone(now time.Time) (time.Time, error) {
+	location, err := readZone(w.zone, now.Location())
 	if errors.Is(err, errEnding) {
-		return f.inAbbreviatedZone(now)
+		return w.inAbbreviatedZone(now)
 	}
 	if err != nil {
 		return time.Time{}, err
 	}
-	found, err := f.instants(now.In(location))
+	found, err := w.instants(now.In(location))
 	switch {
 	case err != nil:
 		return time.Time{}, err
-	case len(found) == 0 && f["hour"] == "": // some zones skip midnight, so that day begins later
-		f["hour"] = "1"
-		return f.inZone(now)
+	case len(found) == 0 && !w.hasClock(): // some zones skip midnight, so that day begins later
+		w.layout, w.parsed = w.layout+" 15:04", w.parsed.Add(time.Hour)
+		return w.inZone(now)
 	case len(found) == 0:
 		return time.Time{}, errors.New("does not exist, because the clocks skip it; " +
 			"choose another time, or add an offset such as +01:00")
-	case len(found) > 1 && f["hour"] != "":
+	case len(found) > 1 && w.hasClock():
 		return time.Time{}, fmt.Errorf("occurs twice, because the clocks go back; write '%s' or '%s'",
 			found[0].Format(InstantLayout), found[1].Format(InstantLayout))
 	}
@@ -99,9 +96,6 @@ func readZone(zone string, local *time.Location) (*time.Location, error) {
 	}
 	location, err := time.LoadLocation(zone)
 	if err != nil {
-		location, err = time.LoadLocation(initial.ReplaceAllStringFunc(strings.ToLower(zone), strings.ToUpper))
-	}
-	if err != nil {
 		return nil, fmt.Errorf("has the unknown zone %s; check its spelling and capitals, "+
 			"or write an offset such as +01:00", zone)
 	}
@@ -110,10 +104,10 @@ func readZone(zone string, local *time.Location) (*time.Location, error) {
 
 // inAbbreviatedZone accepts an abbreviation only while it is in force, because people also write CET in summer. The
 // local zone comes first, so that the output of this machine's tools is always read.
-func (f timeFields) inAbbreviatedZone(now time.Time) (time.Time, error) {
-	word := f["zone"]
+func (w *wallTime) inAbbreviatedZone(now time.Time) (time.Time, error) {
+	word := w.zone
 	name, isKnown := abbreviations[strings.ToUpper(word)]
-	isAmbiguous := f["hour"] == "" || len(word) == 2 || word == "west"
+	isAmbiguous := !w.hasClock() || len(word) == 2 || word == "west"
 	if word == strings.ToLower(word) && isAmbiguous {
 		return time.Time{}, errEnding // more likely the name of a group
 	}
@@ -122,7 +116,7 @@ func (f timeFields) inAbbreviatedZone(now time.Time) (time.Time, error) {
 		return time.Time{}, err
 	}
 	for _, location := range []*time.Location{now.Location(), usual} {
-		found, err := f.instants(now.In(location))
+		found, err := w.instants(now.In(location))
 		if err != nil && isKnown {
 			return time.Time{}, err
 		}
@@ -143,8 +137,8 @@ func (f timeFields) inAbbreviatedZone(now time.Time) (time.Time, error) {
 }
 
 // instants returns when the clocks in the zone of now show this time: never, once or twice.
-func (f timeFields) instants(now time.Time) (found []time.Time, _ error) {
-	wall, err := f.wall(now)
+func (w *wallTime) instants(now time.Time) (found []time.Time, _ error) {
+	wall, err := w.complete(now)
 	if err != nil {
 		return nil, err
 	}

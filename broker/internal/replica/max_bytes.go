@@ -32,7 +32,7 @@ func setMaxBytes(ctx context.Context, url, name string, s natscluster.Security, 
 	b, err := natscluster.ConnectExisting(ctx, url, name, natscluster.Options{Security: s})
 	if wrong, ok := errors.AsType[*broker.ArgumentError](err); ok && wrong.Argument == "capacity_per_partition" {
 		return errors.New("the cluster has no event broker yet; give the limit to the first client, " +
-			"or to `eventbroker create --like-at --max-bytes`")
+			"or to `eventbroker create --max-bytes`")
 	}
 	if err != nil {
 		return fmt.Errorf("--max-bytes starts no replica, and needs a running cluster: %w", err)
