@@ -5,6 +5,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.github.eventbroker.Consumer;
+import io.github.eventbroker.ConsumerRecord;
 import io.github.eventbroker.EventBroker;
 import io.github.eventbroker.ProducerRecord;
 import io.github.eventbroker.SendOptions;
@@ -64,12 +65,27 @@ final class EventTarget extends ServiceTarget {
                 : broker.create(topic, groups);
     }
 
-    /** Calls the method that the page teaches: with a receipt for an id, and sendBytes for bytes. */
+    public boolean createGroup(String topic, String group, EventBroker.Order order) {
+        return broker.createGroup(topic, group, order);
+    }
+
+    public boolean createGroupAt(String topic, String group, Instant start) {
+        return broker.createGroup(topic, group, start);
+    }
+
+    public boolean createGroupAt(String topic, String group, Instant start, EventBroker.Order order) {
+        return broker.createGroup(topic, group, order, start);
+    }
+
+    public List<ConsumerRecord> deadLetters(String topic, String group) {
+        return broker.failures(topic, group).stream()
+                .map(EventBroker.Failure::record)
+                .toList();
+    }
+
+    /** Calls the method that the page teaches, which is sendBytes for bytes. */
     public Object send(JsonElement topic, JsonElement payload, JsonObject fields) throws Exception {
         SendOptions options = set(new SendOptions(), fields, "timeout");
-        if (fields.has("id")) {
-            return sendBy("sendWithReceipt", topic, fields, Arguments.string(payload), options);
-        }
         String method = payload.isJsonObject() ? "sendBytes" : "send";
         Object value = payload.isJsonObject() ? Arguments.bytes(payload) : Arguments.string(payload);
         return fields.keySet().isEmpty()
@@ -86,8 +102,7 @@ final class EventTarget extends ServiceTarget {
                     : new ProducerRecord(Arguments.string(payload));
             records.add(set(record, fields, "payload"));
         }
-        boolean hasIds = items.stream().anyMatch(fields -> fields.has("id"));
-        return sendBy(hasIds ? "sendManyWithReceipts" : "sendMany", topic, options, records);
+        return sendBy("sendMany", topic, options, records);
     }
 
     /** Calls the method of the topic or the broker, with the timeout if the options have one. */

@@ -1,5 +1,6 @@
 package adapter;
 
+import io.github.eventbroker.EventBroker;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Logger;
@@ -18,6 +19,8 @@ final class Log {
     }
 
     static List<String> await(int count) {
-        return Waits.forSize(ENTRIES, count);
+        Waits.await(() -> ENTRIES.size() >= count);
+        new EventBroker(1).close(); // returns when the entries in the library's queue are logged
+        return List.copyOf(ENTRIES);
     }
 }

@@ -111,25 +111,12 @@ record Main(boolean handles, boolean virtual) {
         };
     }
 
-    /** Creates the broker in memory, or opens the file or connects to the cluster that the kit names. */
+    /** Calls at if the options have an address, and otherwise the constructor. */
     private static EventBroker openEventBroker(List<JsonElement> arguments) throws Exception {
         if (arguments.getLast() instanceof JsonObject fields && fields.has("at")) {
             return openAt(arguments.getFirst().getAsInt(), fields);
         }
-        if (System.getenv("CONFORM_FILE") != null) {
-            boolean hasOptions = !arguments.getLast().equals(new JsonObject());
-            return (EventBroker)
-                    Reflection.callStatic(EventBroker.class, "open", hasOptions ? arguments : arguments.subList(0, 1));
-        }
-        String url = System.getenv("CONFORM_CLUSTER_URL");
-        if (url == null) {
-            return Reflection.construct(EventBroker.class, arguments);
-        }
-        var options = new ConnectOptions().lease(Duration.ofHours(1));
-        if (arguments.size() > 1) {
-            Reflection.call(options, "limits", arguments.subList(1, 2));
-        }
-        return EventBroker.connect(url, "corpus", arguments.getFirst().getAsInt(), options);
+        return Reflection.construct(EventBroker.class, arguments);
     }
 
     /** Calls at with only the options that the case has. */

@@ -35,16 +35,7 @@ final class Reflection {
     }
 
     static Object call(Object receiver, String operation, List<JsonElement> arguments) throws Exception {
-        return call(receiver.getClass(), receiver, operation, arguments);
-    }
-
-    static Object callStatic(Class<?> type, String operation, List<JsonElement> arguments) throws Exception {
-        return call(type, null, operation, arguments);
-    }
-
-    private static Object call(Class<?> type, Object receiver, String operation, List<JsonElement> arguments)
-            throws Exception {
-        Method method = find(type, operation, arguments.size());
+        Method method = find(receiver.getClass(), operation, arguments.size());
         return unwrap(() -> method.invoke(receiver, Arguments.read(method, arguments)));
     }
 

@@ -24,7 +24,7 @@ final class Results {
     /** What the accessors of a HeldRecord return. */
     private record Held(String topic, int partition, long offset, String payload, int attempt, Attributes attributes) {}
 
-    private static final Attributes NO_ATTRIBUTES = new Attributes(null, null, List.of());
+    private static final Attributes NO_ATTRIBUTES = new Attributes(null, null, List.of(), null);
 
     private Results() {}
 
@@ -51,9 +51,7 @@ final class Results {
 
     private static Map<String, Object> attributes(Attributes attributes) {
         var fields = fields(attributes);
-        if (attributes.id() != null) {
-            fields.put("id", attributes.id());
-        }
+        fields.remove("id", null);
         return fields;
     }
 

@@ -295,17 +295,21 @@ abstract class ServiceTarget extends GateTarget {
     }
 
     public int redeliverAll(String topic, String group, String from) {
-        return broker.redeliver(
-                topic,
-                group,
-                from.equals("failures") ? broker.failures(topic, group) : broker.deadLetters(topic, group));
+        return from.equals("failures")
+                ? broker.redeliver(topic, group, broker.failures(topic, group))
+                : broker.redeliver(topic, group, deliveriesOfDeadLetters(topic, group));
     }
 
     public int discardAll(String topic, String group, String from) {
-        return broker.discard(
-                topic,
-                group,
-                from.equals("failures") ? broker.failures(topic, group) : broker.deadLetters(topic, group));
+        return from.equals("failures")
+                ? broker.discard(topic, group, broker.failures(topic, group))
+                : broker.discard(topic, group, deliveriesOfDeadLetters(topic, group));
+    }
+
+    private long[] deliveriesOfDeadLetters(String topic, String group) {
+        return broker.failures(topic, group).stream()
+                .mapToLong(failure -> failure.record().delivery())
+                .toArray();
     }
 
     public List<?> handled(String name) {
@@ -339,26 +343,26 @@ abstract class ServiceTarget extends GateTarget {
     }
 
     public boolean settle(String outcome, Duration backoff) {
-        return settle(outcome, backoff, null);
+        return settle(outcome, backoff, "");
     }
 
     public boolean settle(String outcome, Duration backoff, String reason) {
         HeldRecord record = SCOPE.get().record;
         return switch (outcome) {
             case "ack" -> record.ack();
-            case "reject" -> reason == null ? record.reject() : record.rejectBecause(reason);
+            case "reject" -> record.rejectBecause(reason);
             case "release" -> backoff.isZero() ? record.release() : record.release(backoff);
-            case "retry" -> reason == null ? record.retry(backoff) : record.retryBecause(backoff, reason);
+            case "retry" -> record.retryBecause(backoff, reason);
             default -> throw new UnsupportedOperationException("unknown outcome: " + outcome);
         };
     }
 
     public boolean fail() {
-        return fail(null);
+        return fail("");
     }
 
     public boolean fail(String reason) {
-        return reason == null ? record().retry() : record().retryBecause(reason);
+        return record().retryBecause(reason);
     }
 
     public HeldRecord record() {
@@ -374,15 +378,13 @@ abstract class ServiceTarget extends GateTarget {
     }
 
     public void settleBatch(String outcome) {
-        settleBatch(outcome, null);
+        settleBatch(outcome, "");
     }
 
     public void settleBatch(String outcome, String reason) {
         Batch batch = (Batch) argument();
         if (outcome.equals("ack")) {
             batch.ack();
-        } else if (reason == null) {
-            batch.retry();
         } else {
             batch.retryBecause(reason);
         }

@@ -22,6 +22,7 @@ bindings/java/src/main/java/io/github/eventbroker/UnreachableException.java:
 bindings/java/src/main/java/io/github/eventbroker/Call.java:
   - {what: an error drops cause, at: 'result, «why»,', to: 0L, test: ConnectTest#anErrorHasItsCause}
   - {what: an error drops message, at: '.bytes(«length»), UTF_8', to: 0L, test: ConnectTest#theLibraryGetsTheArguments}
+  - {what: a batch overwrites its own strings, at: 'free += «padded»', to: 'extraBlocks.isEmpty() ? padded : 0', test: SendManyTest#aBatchMayNeedSeveralBlocksOfMemory}
   - {what: log drops the exception, at: 'Log.entry(log, «cause»)', to: 'null', test: WorkerTest#entriesHaveTheirExceptionAndLevel}
 bindings/java/src/main/java/io/github/eventbroker/Check.java:
   - what: the binding's invalid_argument becomes a subclass
@@ -30,9 +31,14 @@ bindings/java/src/main/java/io/github/eventbroker/Check.java:
   - {what: not_before is rounded down, at: '== 0 ? 0 : «1»', to: '0', test: ApiTest#aDelayIsRoundedUp}
   - {what: the start end is the oldest, at: '«Abi.EVENT_START_END»', to: '0'}
   - {what: a start is a millisecond late, at: '«millis("start", start)»', to: «» + 1}
+  - {what: an option below 1 ms is rounded up, at: '«duration.compareTo(MILLISECOND) < 0»', to: 'false', test: ApiTest#anOptionBelowAMillisecondIsRefused}
   - {what: a duration is rounded down, at: '«Math.ceilDiv(duration.toNanos(), 1_000_000)»', to: duration.toMillis(), test: ApiTest#aDelayIsRoundedUp}
 bindings/java/src/main/java/io/github/eventbroker/Handle.java:
   - {what: close is not noticed by the handle, at: 'if («isClosed()»)', to: 'false', test: ApiTest#everyMethodRefusesNullAndThenClose}
+  - {what: a broker drops log, at: '«LogThread.addUser(user);»', to: ';'}
+  - {what: a failed opening keeps the thread of the log, after: 'LogThread.flush();', at: '«LogThread.removeUser(user);»', to: ';', test: LogThreadTest#theThreadEndsWithTheLastBroker}
+bindings/java/src/main/java/io/github/eventbroker/LogThread.java:
+  - {what: close does not wait for the log, at: 'c.writeLog(0, 0)) == «0»', to: '-9', test: LogThreadTest#closeInMemoryWaitsForTheLastEntry}
 bindings/java/src/main/java/io/github/eventbroker/Log.java:
   - {what: log has errors as warnings, at: '? «Level.ERROR» :', to: Level.WARNING, test: WorkerTest#entriesHaveTheirExceptionAndLevel}
 
@@ -44,23 +50,6 @@ bindings/java/src/main/java/io/github/eventbroker/BrokerOptions.java:
   - {what: at takes an omitted binary for false, at: '«binaryIfSet == 0»', to: 'false', test: FileTest#limitsThatAreNotSetNeedNotMatch}
   - {what: publish_many and send_many ignore max_payload, at: '«maxPayload == 0» ?', to: 'true'}
   - {what: connect limits drop max_bytes, at: '.maxBytes(«maxBytes»)', to: 0L, test: OptionsTest#connect}
-bindings/java/src/main/java/io/github/eventbroker/FileOptions.java:
-  - {what: reopen drops capacity_per_partition, at: 'c.options( «capacityPerPartition»', to: '0', on: java-file}
-  - {what: reopen drops max_payload, after: 'c.options(', at: '«maxPayload»', to: '0', on: java-file}
-  - {what: reopen drops binary, after: 'c.options(', at: '«binary»', to: '0', on: java-file}
-  - {what: reopen drops binary false, at: 'binary ? Abi.ON : «Abi.OFF»', to: '0', on: java-file}
-  - {what: reopen drops kafka_limits true, at: 'kafkaLimits ? «Abi.ON»', to: '0', on: java-file}
-  - {what: reopen drops kafka_limits false, at: 'kafkaLimits ? Abi.ON : «Abi.OFF»', to: '0', on: java-file}
-  - {what: reopen drops max_bytes, after: 'c.options(', at: '«maxBytes»', to: 0L, on: java-file}
-  - {what: reopen drops create, at: '«create» ? 0 : 1', to: 'true', on: java-file}
-  - {what: reopen drops sync, at: '«sync» ? 1 :', to: 'false', test: OptionsTest#file}
-  - {what: reopen drops sync_sends, at: '«syncSends» ?', to: 'true', test: OptionsTest#syncOff}
-  - {what: reopen lacks sync_sends by default, at: 'syncSends = «true»', to: 'false', test: OptionsTest#fileDefaults}
-  - {what: reopen timeout is too short, after: 'c.options(', at: '«timeout»', to: timeout / 1000, test: OptionsTest#file}
-  - {what: reopen does not create by default, at: 'boolean create = «true»', to: 'false', test: OptionsTest#fileDefaults}
-  - {what: reopen syncs by default, at: '«sync» ? 1 :', to: 'true', test: OptionsTest#fileDefaults}
-  - {what: reopen timeout is too short by default, after: 'c.options(', at: '«timeout»', to: '«» == 0 ? 3000 : «»', test: OptionsTest#fileDefaults}
-  - {what: reopen drops log, at: '«c.log(null)»', to: 0L, test: FileTest#openAndAtWarnOfUndoneCalls}
 bindings/java/src/main/java/io/github/eventbroker/ConnectOptions.java:
   - {what: connect drops max_payload, after: 'long write(', at: '«limits.maxPayload»', to: '0', test: OptionsTest#connect}
   - {what: connect takes kafka_limits for binary, at: '«limits.binary»,', to: limits.kafkaLimits, test: OptionsTest#connect}
@@ -75,7 +64,6 @@ bindings/java/src/main/java/io/github/eventbroker/ConnectOptions.java:
   - {what: connect drops ca, after: 'long write(', at: 'c.copy("ca", «ca»)', to: 'null', test: OptionsTest#connect}
   - {what: connect takes key for certificate, after: 'long write(', at: 'c.copy("certificate", «certificate»)', to: key, test: OptionsTest#connect}
   - {what: connect takes certificate for key, after: 'long write(', at: 'c.copy("key", «key»)', to: certificate, test: OptionsTest#connect}
-  - {what: connect drops log, after: 'long write(', at: '«c.log(null)»', to: 0L, test: ClusterTest#aWarningIsLogged}
   - {what: connect ignores the option capacity, at: '«capacityPerPartition != 0»', to: 'false', test: ConnectTest#onlyAtTakesTheCapacityAsAnOption}
   - {what: at drops capacity, after: 'long writeForAt(', at: '«capacityPerPartition»', to: '0'}
   - {what: at drops max_payload, after: 'long writeForAt(', at: '«limits.maxPayload»', to: '0'}
@@ -85,22 +73,17 @@ bindings/java/src/main/java/io/github/eventbroker/ConnectOptions.java:
   - {what: at drops sync_sends, at: '«syncSends» ?', to: 'true', test: OptionsTest#at}
   - {what: at lacks sync_sends by default, at: 'syncSends = «true»', to: 'false', test: OptionsTest#atDefaults}
   - {what: at takes timeout for lease, after: 'long writeForAt(', at: '«lease»', to: timeout, test: OptionsTest#at}
-  - {what: at drops log, after: 'long writeForAt(', at: '«c.log(null)»', to: 0L, test: FileTest#openAndAtWarnOfUndoneCalls}
+  - {what: at drops create, at: '«create» ? 0 : 1', to: 'true', on: java-file}
+  - {what: at does not create by default, at: 'boolean create = «true»', to: 'false'}
+  - {what: at syncs by default, at: '«sync» ? 1 :', to: 'true', test: OptionsTest#atDefaults}
+  - {what: at timeout is too short, after: 'long writeForAt(', at: '«timeout»', to: timeout / 1000, test: OptionsTest#at}
+  - {what: connect ignores the option create, at: '«!create»', to: 'false', test: ConnectTest#onlyAtTakesTheOptionCreate}
 
 # The event broker
 bindings/java/src/main/java/io/github/eventbroker/EventBroker.java:
-  - {what: reopen drops its options, at: 'c.eventOpen(name, «options».', to: new FileOptions(), on: java-file}
-  - {what: reopen ignores the file's max_payload, at: '«(int) maxPayload»', to: Abi.EVENT_DEFAULT_PAYLOAD, test: FileTest#batchesHaveTheLimitOfTheFile}
-  - {what: connect drops name, at: 'c.eventConnect(url, «name»', to: '"default"', test: ConnectTest#theLibraryGetsTheArguments}
-  - {what: connect capacity is one more, at: 'c.eventConnect(url, name, «capacityPerPartition»', to: «» + 1, test: ConnectTest#theLibraryGetsTheArguments}
-  - {what: connect drops its options, after: 'c.eventConnect(', at: '«options».write', to: new ConnectOptions(), test: ConnectTest#theLibraryGetsTheArguments}
-  - {what: connect ignores max_payload in batches, at: '«options.limits.payloadLimit()»', to: Abi.EVENT_DEFAULT_PAYLOAD, test: ClusterTest#batchesHaveTheLimitOfTheConnection}
-  - {what: connect_existing drops name, at: 'Existing(url, «name», options.', to: '"default"', test: ConnectTest#theLibraryGetsTheArguments}
-  - {what: connect_existing drops its options, at: '«options».write(c), adopted', after: 'c.eventConnectExisting(', to: new ConnectOptions(), test: ConnectTest#theLibraryGetsTheArguments}
+  - {what: at ignores the file's max_payload, at: '«(int) maxPayload[0]»', to: Abi.EVENT_DEFAULT_PAYLOAD, test: FileTest#batchesHaveTheLimitOfTheFile}
   - {what: from_handle ignores max_payload, at: '«Abi.EVENT_MAX_PAYLOAD»', to: Abi.EVENT_DEFAULT_PAYLOAD, test: ApiTest#aBorrowedBrokerHasTheLimitOfItsOwner}
   - {what: topic ignores max_payload in send_many, at: 'handle.root(), «maxPayload»', to: Abi.EVENT_DEFAULT_PAYLOAD, on: java-handles}
-  - {what: create drops log, at: 'partitionCount, «c.log(null)»', to: 0L, test: StoredTopicTest#createLogsOtherPartitions}
-  - {what: create_with drops log, at: 'names, «c.log(null)»', to: 0L, test: StoredTopicTest#createLogsOtherPartitions}
   - {what: create_with has two partitions by default, at: 'createWith(topic, «0», groups)', to: '2'}
   - {what: create_with drops partition_count, at: 'return createWith(topic, «partitionCount»', to: '0'}
   - {what: create_with takes 0 partitions for the default, at: '«partitionCount == 0»', to: 'false', test: FileTest#zeroAndNullAreNotTheDefault}
@@ -112,10 +95,8 @@ bindings/java/src/main/java/io/github/eventbroker/EventBroker.java:
   - {what: join_with drops partitions from 32, at: 'c.read().bytes(«8»)', to: '4'}
   - {what: poll trims payload, at: '«payloads.text(headers.int32())»', to: «».trim()}
   - {what: settle_with has now 0 by default, at: 'reason, «Consumer.NOW»', to: 0L}
-  - {what: send drops timeout, at: 'POSITION.send(handle, topic, payload, options, «timeout»)', to: Duration.ZERO, test: TimeoutTest#sending}
-  - {what: send with id drops timeout, at: 'RECEIPT.send(handle, topic, payload, options, «timeout»)', to: Duration.ZERO, test: TimeoutTest#sending}
-  - {what: send_many drops timeout, at: 'POSITION.sendMany(handle, topic, encode(records), «timeout»)', to: Duration.ZERO, test: TimeoutTest#sending}
-  - {what: send_many with id drops timeout, at: 'RECEIPT.sendMany(handle, topic, encode(records), «timeout»)', to: Duration.ZERO, test: TimeoutTest#sending}
+  - {what: send drops timeout, at: 'Sending.send(handle, topic, payload, options, «timeout»)', to: Duration.ZERO, test: TimeoutTest#sending}
+  - {what: send_many drops timeout, at: 'Sending.sendMany(handle, topic, batchOf(records), «timeout»)', to: Duration.ZERO, test: TimeoutTest#sending}
   - {what: cancel takes topic for id, at: 'c.eventCancel(topic, «id»)', to: topic}
   - {what: set_id_window returns the new window, at: '«c.eventSetIdWindow(topic, Check.delayMillis("window", window))»', to: «» * 0 + window.toMillis()}
   - {what: the first page of delayed has one record, at: 'EPOCH, 0, «maxRecords»', to: '1', test: IdTest#timesAreRoundedUp}
@@ -131,44 +112,37 @@ bindings/java/src/main/java/io/github/eventbroker/EventBroker.java:
   - {what: peek drops group, at: 'c.eventPeek(topic, «group»', to: '""'}
   - {what: at alters the bytes of a relative path, at: '«absolute.endsWith(text)»', to: 'true', test: FileTest#aRelativePathKeepsBytesThatAreNoText}
   - {what: backup writes another file, at: 'c.eventBackup(«Check.path("path", path)»)', to: «» + "2", on: java-file}
-  - {what: close drops log, at: 'BrokerLog.close(c, «Call::eventClose»)', to: 'call -> call.nextLog(0, 0) + call.eventClose()'}
-  - {what: open starts the log of no broker, at: 'BrokerLog.start(«broker.handle.number»)', to: 0L, test: BrokerLogTest#closeReturnsAfterItsEntryAndTheThread}
 bindings/java/src/main/java/io/github/eventbroker/Sending.java:
-  - {what: send without id returns duplicate, at: 'int64(), «false»', to: 'true', test: IdTest#everyMethodReturnsTheFirstResultForADuplicate}
   - {what: send timeout is too short, at: 'null ? Deadline.after(«millis»)', to: millis / 1000, test: TimeoutTest#sending}
   - {what: send timeout is too short in a file, at: 'isConnected() ? Deadline.after(«millis»)', to: millis / 1000, test: TimeoutTest#sending}
   - {what: send with timeout drops its options, at: 'c.allowFull(), topic, payload, «options»', to: new SendOptions()}
-  - {what: send with an id in a file never waits, at: 'options.record(payload), «millis»', to: 'options.hasId() ? 0L : millis', on: java-file}
-  - {what: send_many with an id in a file never waits, after: 'c.eventSenderRecords(', at: '«millis»', to: 0L, on: java-file}
-  - {what: send that waits drops its options, at: 'c.eventSenderRecord(topic, «options»', to: new SendOptions()}
+  - {what: send with an id in a file never waits, at: 'options.write(c), «millis»', to: 'options.hasId() ? 0L : millis', on: java-file}
+  - {what: send_many with an id in a file never waits, after: 'c.eventStartSendMany(', at: '«millis»', to: 'batch.stream().anyMatch(ProducerRecord::hasId) ? 0L : millis', on: java-file}
+  - {what: send that waits drops its options, at: 'c.eventStartSend(topic, payload, «options»', to: new SendOptions()}
   - {what: send with id gives up on a late answer, at: '.hasId() || «!Call.isCluster(broker.number)»', to: 'true', test: ClusterTest#aSendWithAnIdWaitsForALateAnswer}
-  - {what: topic send drops partition, after: 'c.eventTopicSendLater(', at: '«options.partition»', to: '-1', on: java-handles}
-  - {what: topic send drops attributes, at: 'payload, «options.attributes()»,', to: 'new byte[0]', on: java-handles}
-  - {what: topic send delay is too short, after: 'c.eventTopicSendLater(', at: '«options.delay»', to: «» / 1000, on: java-handles}
-  - {what: topic send drops not_before, after: 'c.eventTopicSendLater(', at: '«options.notBefore»', to: 0L, on: java-handles}
-  - {what: topic send returns partition 0, at: 'return readPosition(«partition»', to: 0L, on: java-handles}
-  - {what: topic send drops id, at: 'c.eventTopicSendRecord(«options»', to: new SendOptions(), on: java-handles}
+  - {what: topic send drops its options, after: 'c.eventTopicSend(', at: '«Check.notNull("options", options)»', to: new SendOptions(), on: java-handles}
   - {what: send_many without timeout hides full, at: 'trySendMany(«c», topic', to: c.allowFull(), test: SendManyTest#itNeedsNoTimeout}
   - {what: send_many timeout is too short, at: 'Deadline deadline = Deadline.after(«millis»)', to: millis / 1000, test: TimeoutTest#sending}
-  - {what: send_many with id gives up on a late answer, at: '.isExtended() || «!Call.isCluster(broker.number)»', to: 'true', test: ClusterTest#aSendWithAnIdWaitsForALateAnswer}
-  - {what: send_many that waits drops its result, at: '«c.eventSenderStopReceipts(c.output(), count)»', to: 'Math.min(«», 1)'}
+  - {what: send_many with id gives up on a late answer, at: '«!Call.isCluster(broker.number)» || batch', to: 'true', test: ClusterTest#aSendWithAnIdWaitsForALateAnswer}
+  - {what: send_many that waits drops its result, at: '«c.eventSenderStop(c.output(), count)»', to: 'Math.min(«», 1)'}
   - {what: send clears the interrupt, at: '«Thread.currentThread()».interrupt()', to: new Thread(), test: WaitTest#anInterruptedSendThrowsOnlyIfNothingIsPublished}
   - what: send throws after an interrupt although the record is published
     at: 'return «Call.run(sender, stop)»'
     to: 'java.util.Optional.of(«»).filter(_ -> !Thread.interrupted()).orElseThrow(InterruptedException::new)'
     test: WaitTest#anInterruptedSendThrowsOnlyIfNothingIsPublished
 bindings/java/src/main/java/io/github/eventbroker/SendOptions.java:
-  - {what: send drops a time without key and headers, at: 'if («time == NOW» &&', to: 'true'}
-  - {what: send drops a key without time and headers, at: '«key.isEmpty()» &&', to: 'true', test: ApiTest#aSingleAttributeIsSent}
-  - {what: send drops headers without time and key, at: '«headers.isEmpty()»', to: 'true', test: ApiTest#aSingleAttributeIsSent}
-  - {what: send takes name for value in headers, at: '"headers", «header.value()»', to: header.name()}
+  - {what: send drops a time without key and headers, at: '«time != NO_TIME» ||', to: 'false'}
+  - {what: send drops a key without time and headers, at: '«!key.isEmpty()» ||', to: 'false', test: ApiTest#aSingleAttributeIsSent}
+  - {what: send drops headers without time and key, at: '«!headers.isEmpty()»', to: 'false', test: ApiTest#aSingleAttributeIsSent}
+  - {what: send drops a single id, at: '|| «hasId()»', to: 'false'}
+  - {what: send drops a single delay, at: '«delay != 0»', to: 'false'}
+  - {what: send drops a single not_before, at: '«notBefore != 0»', to: 'false'}
+  - {what: send drops a single partition, at: '&& «partition == null»', to: 'true'}
+  - {what: send drops latest without id, at: '«!latest»', to: 'true', test: SendManyTest#anErrorNamesTheRecord}
+  - {what: send takes name for value in headers, at: 'headers.add(«value»)', to: 'value == null ? null : name'}
   - {what: send takes latest false for true, at: 'this.latest = «latest»', to: 'true'}
-  - {what: send drops latest without id, at: 'hasId() || «latest»', to: 'false'}
-  - {what: send with id trims payload, at: '"payload", «payload»', to: 'payload == null ? null : payload.trim()'}
 bindings/java/src/main/java/io/github/eventbroker/ProducerRecord.java:
-  - {what: send_many trims payload, at: '.string("payload", «payload»)', to: 'payload == null ? null : payload.trim()'}
-  - {what: send_many takes name for value in headers, at: 'headers.add(«value»)', to: 'value == null ? null : name'}
-  - {what: send_many drops latest without id, at: 'null || «latest»', to: 'false', test: SendManyTest#anErrorNamesTheRecord}
+  - {what: send_many trims payload, at: '"payload", «record.payload»', to: 'record.payload == null ? null : record.payload.trim()'}
   - {what: send_many takes bytes for text, at: '«Bytes.payload(payload)»', to: new String(payload), test: SendManyTest#itTakesBytes}
 bindings/java/src/main/java/io/github/eventbroker/Bytes.java:
   - {what: payload_bytes encodes text, at: '«of(payload())»', to: payload().getBytes(UTF_8), test: ApiTest#everyBrokerCarriesBytes}
@@ -180,9 +154,7 @@ bindings/java/src/main/java/io/github/eventbroker/Topic.java:
   - {what: topic publish drops offset, at: '«c.eventTopicPublish(partition, payload)»', to: 'Math.min(«», 0)', on: java-handles}
   - {what: topic send with timeout drops its options, at: 'send(name, payload, «options»', to: new SendOptions(), on: java-handles}
   - {what: topic send drops timeout, at: 'send(name, payload, options, «timeout»', to: Duration.ZERO, test: TimeoutTest#sending}
-  - {what: topic send with id drops timeout, at: 'Receipt(name, payload, options, «timeout»', to: Duration.ZERO, test: TimeoutTest#sending}
   - {what: topic send_many drops timeout, at: 'sendMany(name, records, «timeout»', to: Duration.ZERO, test: TimeoutTest#sending}
-  - {what: topic send_many with id drops timeout, at: 'Receipts(name, records, «timeout»', to: Duration.ZERO, test: TimeoutTest#sending}
   - {what: topic send_many without timeout reverses records, at: 'sendMany(name, «records»)', to: records.reversed(), test: SendManyTest#itNeedsNoTimeout}
   - {what: topic publish_bytes drops partition, at: 'publish(«partition», Bytes', to: '0', test: ApiTest#everyBrokerCarriesBytes}
   - {what: topic send_bytes drops its options, at: '(payload), «options»);', to: new SendOptions(), test: ApiTest#everyBrokerCarriesBytes}
@@ -218,25 +190,25 @@ bindings/java/src/main/java/io/github/eventbroker/ConsumerRecord.java:
   - {what: next trims payload, at: '«texts.text(headers.int32())»', to: «».trim()}
 bindings/java/src/main/java/io/github/eventbroker/Attributes.java:
   - {what: attributes have an empty key for none, at: '«key.isEmpty()»', to: 'false'}
-  - {what: attributes with id drop headers, at: 'HeadersWithId(«headers», in', to: 'List.<Header>of()'}
+  - {what: attributes drop id, at: 'headers, «id»);', to: 'null'}
   - {what: header ignores name, at: '«header.name.equals(name)»', to: 'true'}
 bindings/java/src/main/java/io/github/eventbroker/FrameReader.java:
   - {what: a missing time is 1970, at: '«millis == 0»', to: 'false', test: ApiTest#aDelayIsRoundedUp}
 # Services and loops
 bindings/java/src/main/java/io/github/eventbroker/ServeOptions.java:
   - {what: serve has two workers by default, at: 'int workers = «1»', to: '2'}
-  - {what: serve has no max_attempts by default, at: '«Abi.EVENT_DEFAULT_ATTEMPTS»', to: '0'}
+  - {what: serve has no max_attempts by default, after: 'c.options(', at: '«maxAttempts»', to: '«» == 0 ? Abi.OFF : «»'}
   - {what: serve from at has order partition by default, at: '«EventBroker.Order.OMITTED»', to: '1'}
-  - {what: serve has backoff 10 by default, at: 'backoff = «100»', to: '10'}
+  - {what: serve has backoff 10 by default, after: 'c.options(', at: '«backoff»', to: '«» == 0 ? 10 : «»'}
   - {what: serve hides workers from the library, at: 'c.options( «workers»', to: '1'}
-  - {what: serve drops max_attempts, at: '? 0 : «maxAttempts»', to: '3'}
+  - {what: serve drops max_attempts, after: 'c.options(', at: '«maxAttempts»', to: '«» == 0 ? 0 : 3'}
   - {what: serve backoff is too short, after: 'c.options(', at: '«backoff»', to: «» / 1000}
-  - {what: serve takes max_attempts 0 and backoff 0 for defaults, at: '«Abi.EVENT_NO_DEFAULTS»', to: '0', test: WorkerTest#zeroMeansNoLimitAndNoBackoff}
+  - {what: serve takes max_attempts 0 and backoff 0 for defaults, at: 'value == 0 ? «Abi.OFF»', to: '0', test: WorkerTest#zeroMeansNoLimitAndNoBackoff}
   - {what: serve drops member, at: 'c.copy("member", «member»)', to: 'null'}
   - {what: serve drops max_backoff, after: 'c.options(', at: '«maxBackoff»', to: 0L}
-  - {what: serve drops jitter, at: '«Boolean.TRUE.equals(jitter)»', to: 'false'}
-  - {what: serve from at drops jitter false, at: '«Boolean.FALSE.equals(jitter)»', to: 'false'}
-  - {what: serve from at has no jitter by default, at: '«Boolean.FALSE.equals(jitter)»', to: '!Boolean.TRUE.equals(jitter)'}
+  - {what: serve drops jitter, at: 'jitter ? «Abi.ON»', to: Abi.OFF}
+  - {what: serve drops jitter false, at: 'Abi.ON : «Abi.OFF»', to: '0'}
+  - {what: serve has no jitter by default, after: 'c.options(', at: '«jitter»', to: '«» == 0 ? Abi.OFF : «»'}
   - {what: serve drops retry_for, after: 'c.options(', at: '«retryFor»', to: 0L}
   - {what: serve handler_timeout is too short, after: 'c.options(', at: '«handlerTimeout»', to: 'Math.ceilDiv(«», 1000)'}
   - {what: serve drops order, after: 'c.options(', at: '«order»', to: '0'}
@@ -301,8 +273,8 @@ bindings/java/src/main/java/io/github/eventbroker/HandlerResult.java:
   - {what: serve waits for no future after a failure, at: '«(future = futures.poll()) != null»', to: 'failure == null && «»', test: HandlerResultTest#aFailureDoesNotEndTheWait}
   - {what: an interrupt cancels no future, at: '«future.cancel(true)»', to: future.isDone(), test: HandlerResultTest#anInterruptCancelsTheFutureOfALoopAndCostsNoAttempt}
   - {what: an interrupt acks the record of a loop, at: 'forEach(«HeldRecord::release»)', to: 'HeldRecord::attempt', test: HandlerResultTest#anInterruptCancelsTheFutureOfALoopAndCostsNoAttempt}
-  - {what: a settled record fails by its result, at: '«records.stream().allMatch(HeldRecord::revoked)»', to: 'false', test: HandlerResultTest#aSettledRecordHasNoFailureByItsResult}
-  - {what: one settled record excuses a batch, at: '«allMatch»', to: anyMatch, test: HandlerResultTest#aFailureOfABatchFailsItsUnsettledRecords}
+  - {what: a settled record fails by its result, at: '«records.stream().anyMatch(HeldRecord::awaitsResult)»', to: 'true', test: HandlerResultTest#aSettledRecordHasNoFailureByItsResult}
+  - {what: one settled record excuses a batch, at: 'records.stream().«anyMatch»', to: allMatch, test: HandlerResultTest#aFailureOfABatchFailsItsUnsettledRecords}
 bindings/java/src/main/java/io/github/eventbroker/JoinRules.java:
   - {what: join_with from at has order partition by default, at: '«EventBroker.Order.OMITTED»', to: '1'}
 bindings/java/src/main/java/io/github/eventbroker/Records.java:
@@ -328,26 +300,24 @@ bindings/java/src/main/java/io/github/eventbroker/HeldRecord.java:
   - {what: handled drops payload, at: '«record.payload()»', to: '""'}
   - {what: handled attempt is always one, at: '«record.attempt()»', to: '1'}
   - {what: a handler sees no attributes, at: '«record.attributes()»', to: Attributes.NONE}
-  - {what: revoked is always false, at: '«!settle(Abi.EVENT_KEEP, 0, null)»', to: «» && false}
+  - {what: revoked is always false, at: '«!member.settle(record.delivery(), Abi.EVENT_KEEP, 0, null)»', to: «» && false}
+  - {what: a settled record is revoked after its loop, at: '«!settled»', to: 'true', test: WorkerTest#aSettledRecordIsNotRevokedAfterItsLoop}
   - {what: settle ack becomes release, at: '«Abi.EVENT_ACK»', to: Abi.EVENT_RELEASE}
-  - {what: settle retry without rest ignores backoff, at: '«Abi.EVENT_FAIL», 0, null', to: Abi.EVENT_RETRY}
-  - {what: settle retry with only a reason ignores backoff, at: '«Abi.EVENT_FAIL», 0, Check', to: Abi.EVENT_RETRY}
+  - {what: settle retry without rest ignores backoff, at: '«Abi.EVENT_FAIL», 0, Check', to: Abi.EVENT_RETRY}
   - {what: settle retry without rest drops reason, at: 'FAIL, 0, «Check.reason(reason)»', to: 'null'}
-  - {what: settle retry becomes release, at: '«Abi.EVENT_RETRY», Check.millis("rest", rest), null', to: Abi.EVENT_RELEASE}
-  - {what: settle retry drops rest, at: 'RETRY, «Check.millis("rest", rest)», null', to: «» * 0}
-  - {what: settle retry with a reason drops rest, at: '«Check.millis("rest", rest)», Check', to: «» * 0}
+  - {what: settle retry becomes release, at: '«Abi.EVENT_RETRY», Check.millis("rest", rest), Check', to: Abi.EVENT_RELEASE}
+  - {what: settle retry drops rest, at: '«Check.millis("rest", rest)», Check', to: «» * 0}
   - {what: settle retry drops reason, at: 'rest), «Check.reason(reason)»', to: 'null'}
-  - {what: settle reject becomes retry, at: '«Abi.EVENT_REJECT», 0, null', to: Abi.EVENT_RETRY}
-  - {what: settle reject with a reason becomes retry, at: '«Abi.EVENT_REJECT», 0, Check', to: Abi.EVENT_RETRY}
+  - {what: settle reject becomes retry, at: '«Abi.EVENT_REJECT», 0, Check', to: Abi.EVENT_RETRY}
   - {what: settle reject drops reason, at: 'REJECT, 0, «Check.reason(reason)»', to: 'null'}
   - {what: settle release becomes retry, at: '«Abi.EVENT_RELEASE»', to: Abi.EVENT_RETRY}
   - {what: settle release drops rest, at: 'RELEASE, «Check.millis("rest", rest)»', to: «» * 0}
   - {what: settle rest is too short, at: 'outcome, «rest», reason)', to: rest / 1000}
-  - {what: settle is always true, at: '«member.settle(record.delivery(), outcome, rest, reason)»', to: «» || outcome != Abi.EVENT_KEEP}
+  - {what: settle is always true, at: '«member.settle(record.delivery(), outcome, rest, reason)»', to: «» || true}
 bindings/java/src/main/java/io/github/eventbroker/Batch.java:
   - {what: settle_batch ack becomes retry, at: '«Abi.EVENT_ACK»', to: Abi.EVENT_FAIL}
-  - {what: settle_batch retry becomes ack, at: '«Abi.EVENT_FAIL», null', to: Abi.EVENT_ACK}
-  - {what: settle_batch retry with a reason becomes ack, at: '«Abi.EVENT_FAIL», Check', to: Abi.EVENT_ACK}
+  - {what: settle_batch retry becomes ack, at: '«Abi.EVENT_FAIL», Check', to: Abi.EVENT_ACK}
+  - {what: a settled batch fails by its result, at: '«HeldRecord::markAnswered»', to: 'HeldRecord::attempt', test: HandlerResultTest#aSettledRecordHasNoFailureByItsResult}
   - {what: settle_batch drops reason, at: '«Check.reason(reason)»', to: 'null'}
 
 # The message broker
@@ -382,8 +352,7 @@ bindings/java/src/main/java/io/github/eventbroker/PubSub.java:
   - {what: pubsub seek offset has 32 bits, at: 'c.pubsubSeek(topic, name, «offset»)', to: (int) offset}
   - {what: pubsub dead_letters drops error, at: 'attempts, «texts.text(headers.int32())»', to: «».repeat(0)}
   - {what: pubsub backup writes another file, at: '«Check.path("path", path)»', to: «» + "2", test: PubSubTest#aFileKeepsTheState}
-  - {what: pubsub close drops log, at: 'BrokerLog.close(c, «call -> call.pubsubClose(0)»)', to: 'call -> call.nextLog(0, 0) + call.pubsubClose(0)'}
-  - {what: create_topic drops log, at: 'retain, «c.log(null)»', to: 0L, test: StoredTopicTest#createTopicLogsAnotherRetain}
+  - {what: pubsub close drops log, at: '«c.pubsubClose(0)»', to: 'c.nextLog(0, 0); c.pubsubClose(0)'}
 bindings/java/src/main/java/io/github/eventbroker/Subscriptions.java:
   - {what: subscribe drops filter, at: '«options.filter»', to: 'null'}
   - {what: filter counts as confirmed in drain, at: '«Abi.PUBSUB_FILTERED»', to: Abi.PUBSUB_CONFIRMED}

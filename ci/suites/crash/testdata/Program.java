@@ -1,5 +1,5 @@
+import io.github.eventbroker.ConnectOptions;
 import io.github.eventbroker.EventBroker;
-import io.github.eventbroker.FileOptions;
 import io.github.eventbroker.HeldRecord;
 import io.github.eventbroker.SendOptions;
 import io.github.eventbroker.ServeOptions;
@@ -37,7 +37,7 @@ final class Program {
         if (!rejects && prefetch > 0) {
             return;
         }
-        if (!(rejects ? record.reject() : record.ack())) {
+        if (!(rejects ? record.rejectBecause("rejected") : record.ack())) {
             throw new IllegalStateException(name + " could not settle");
         }
         report("settled " + key + " " + n);
@@ -56,8 +56,8 @@ final class Program {
     public static void main(String[] args) throws IOException, InterruptedException {
         name = args[1];
         prefetch = Integer.parseInt(args[5]);
-        var file = new FileOptions().sync(args[3].equals("true")).syncSends(!args[3].equals("false"));
-        try (var broker = EventBroker.open(Path.of(args[0]), file)) {
+        var file = new ConnectOptions().sync(args[3].equals("true")).syncSends(!args[3].equals("false"));
+        try (var broker = EventBroker.at(Path.of(args[0]), file)) {
             if (args[2].equals("publisher")) {
                 publish(broker);
             }

@@ -16,7 +16,7 @@ public class Main {
                 }
             }
         }
-        var letter = broker.deadLetters("orders", "billing").getFirst();
+        var letter = broker.failures("orders", "billing").getFirst().record();
         System.out.println("gave up " + letter.payload() + " after " + letter.attempt() + " attempts");
     }
 }

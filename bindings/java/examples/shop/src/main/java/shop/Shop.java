@@ -36,7 +36,7 @@ public final class Shop {
         var now = new SendOptions().key(customer).id(id);
         var later = new SendOptions().key(customer).id(id).delay(Duration.ofDays(3));
         broker.send("reminders", "please pay", later); // comes first, so that it exists when bill cancels it
-        return broker.sendWithReceipt("orders", JSON.toJson(new Cart(item)), now);
+        return broker.send("orders", JSON.toJson(new Cart(item)), now);
     }
 
     public static void main(String[] args) throws InterruptedException {

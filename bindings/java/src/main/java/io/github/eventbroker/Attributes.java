@@ -1,20 +1,18 @@
 package io.github.eventbroker;
 
 import java.time.Instant;
-import java.util.AbstractList;
 import java.util.List;
-import java.util.RandomAccess;
 
 /**
- * The data that {@link EventBroker#send} adds to a record. The {@link #id} is no component, so {@code equals} ignores
- * it.
+ * The data that {@link EventBroker#send} adds to a record.
  *
  * @param time null if the record was added with {@code publish}
  * @param key null if the record has no key
  * @param headers in the order in which they were added
+ * @param id null if the record has no id; see {@link SendOptions#id}
  */
-public record Attributes(Instant time, String key, List<Header> headers) {
-    static final Attributes NONE = new Attributes(null, null, List.of());
+public record Attributes(Instant time, String key, List<Header> headers, String id) {
+    static final Attributes NONE = new Attributes(null, null, List.of(), null);
 
     /** Data beside the payload, for example the ID of a trace. */
     public record Header(String name, String value) {
@@ -31,35 +29,9 @@ public record Attributes(Instant time, String key, List<Header> headers) {
         }
     }
 
-    /** An unmodifiable list that also carries the id, because a new component would break record patterns. */
-    private static final class HeadersWithId extends AbstractList<Header> implements RandomAccess {
-        private final List<Header> headers;
-        private final String id;
-
-        HeadersWithId(List<Header> headers, String id) {
-            this.headers = headers;
-            this.id = id;
-        }
-
-        @Override
-        public Header get(int index) {
-            return headers.get(index);
-        }
-
-        @Override
-        public int size() {
-            return headers.size();
-        }
-    }
-
-    /** Copies the list. With the {@link #headers} of other attributes, the new attributes also have their id. */
+    /** Copies the list. */
     public Attributes {
-        headers = headers instanceof HeadersWithId ? headers : Check.list("headers", headers);
-    }
-
-    /** Returns the id that the record was sent with, or null; see {@link SendOptions#id}. */
-    public String id() {
-        return headers instanceof HeadersWithId list ? list.id : null;
+        headers = Check.list("headers", headers);
     }
 
     /** Returns the value of the first header with this name, or null. */
@@ -74,8 +46,7 @@ public record Attributes(Instant time, String key, List<Header> headers) {
 
     @Override
     public final String toString() {
-        return "Attributes[time=" + time + ", key=" + Bytes.shorten(key) + ", headers=" + headers
-                + (id() == null ? "" : ", id=" + id()) + "]";
+        return "Attributes[time=" + time + ", key=" + Bytes.shorten(key) + ", headers=" + headers + ", id=" + id + "]";
     }
 
     /** Reads the frame "attributes". Only its length tells whether it ends with an id. */
@@ -87,9 +58,7 @@ public record Attributes(Instant time, String key, List<Header> headers) {
         Instant time = Instant.ofEpochMilli(in.int64());
         String key = in.string();
         List<Header> headers = in.list(() -> new Header(in.string(), in.string()));
-        if (in.address() < end) {
-            headers = new HeadersWithId(headers, in.string());
-        }
-        return new Attributes(time, key.isEmpty() ? null : key, headers);
+        String id = in.address() < end ? in.string() : null;
+        return new Attributes(time, key.isEmpty() ? null : key, headers, id);
     }
 }

@@ -36,18 +36,14 @@ public final class Batch extends AbstractList<HeldRecord> implements RandomAcces
 
     /**
      * Counts a failed attempt for the records that are not settled. After the back-off, each record comes again in a
-     * batch of its own, and only there can it become a dead letter.
+     * batch of its own, and only there can it become a dead letter, which keeps the reason.
      */
-    public void retry() {
-        finish(Abi.EVENT_FAIL, null);
-    }
-
-    /** Does the same as {@link #retry()}. If the only record becomes a dead letter, it keeps the reason. */
     public void retryBecause(String reason) {
         finish(Abi.EVENT_FAIL, Check.reason(reason));
     }
 
     private void finish(long outcome, String reason) {
         member.finish(getFirst().record.delivery(), outcome, reason);
+        records.forEach(HeldRecord::markAnswered);
     }
 }

@@ -16,7 +16,7 @@ public final class BrokerOptions {
 
     /**
      * Sets the most bytes of a payload with its key and headers, up to 1,048,576. The default, 0, means 1,048,576 with
-     * {@link EventBroker#at}, and 1,024 with a constructor or {@code connect}.
+     * {@link EventBroker#at}, and 1,024 with a constructor or {@link MessageBroker#connect}.
      */
     public BrokerOptions maxPayload(int maxPayload) {
         this.maxPayload = maxPayload;
@@ -42,7 +42,7 @@ public final class BrokerOptions {
     /**
      * Sets the number of stored bytes at which the broker is full. A record counts its payload, its key and headers,
      * and a few bytes more. The default, 0, means 256 MiB with {@link EventBroker#at}, but no limit in a file, or with
-     * a constructor or {@code connect}. A {@link PubSub} does not take this limit.
+     * a constructor or {@link MessageBroker#connect}. A {@link PubSub} does not take this limit.
      */
     public BrokerOptions maxBytes(long maxBytes) {
         this.maxBytes = maxBytes;

@@ -59,6 +59,11 @@ public final class Bytes {
         return bytes == null ? null : asString(bytes);
     }
 
+    /** Returns a lower bound of the bytes of a text, without encoding it. The text may be null. */
+    static long leastSize(String text) {
+        return text == null ? 0 : text.length();
+    }
+
     /** Returns the text for toString: a long text is cut, and followed by its length. */
     static String shorten(String text) {
         int length = text == null ? 0 : text.codePointCount(0, text.length());

@@ -31,6 +31,7 @@ final class Call extends Abi {
     private static final long FILE = 1L << 61; // EB_FILE
     private static final int OUTPUT_SIZE = 72 * 1024; // enough for errors, batches, and polls with the default limits
     private static final int BLOCK_SIZE = OUTPUT_SIZE + 16 * 1024;
+    private static final int EXTRA_SIZE = 64 * 1024; // the least, so that a batch needs no malloc for each string
 
     // Unused calls. They do not belong to threads, because there may be a million virtual threads.
     private static final int SLOTS = 64;
@@ -39,7 +40,8 @@ final class Call extends Abi {
 
     private final long block; // the output, and then the arguments
     private final List<Long> extraBlocks = new ArrayList<>(); // for larger data; freed after the call
-    private long used; // the bytes of block that are in use
+    private long free; // the address of the unused rest of a block
+    private long end; // of that block
     private long handle;
     private long output;
     private long outputSize;
@@ -57,7 +59,7 @@ final class Call extends Abi {
         return (handle & CONNECTED) != 0;
     }
 
-    static boolean isFile(long handle) {
+    private static boolean isFile(long handle) {
         return (handle & FILE) != 0;
     }
 
@@ -81,7 +83,8 @@ final class Call extends Abi {
             try {
                 call.handle = handle;
                 call.allowsFull = false;
-                call.used = OUTPUT_SIZE;
+                call.free = call.block + OUTPUT_SIZE;
+                call.end = call.block + BLOCK_SIZE;
                 call.reserve(1, OUTPUT_SIZE);
                 return body.apply(call);
             } finally {
@@ -110,13 +113,17 @@ final class Call extends Abi {
 
     /** Returns the address of memory that is aligned to 8. */
     private long allocate(long size) throws Throwable {
-        if (size > BLOCK_SIZE - used) {
-            extraBlocks.add(Libc.malloc(size));
-            return extraBlocks.getLast();
+        long padded = (size + 7) & -8;
+        if (padded > end - free) {
+            extraBlocks.add(Libc.malloc(Math.max(padded, EXTRA_SIZE)));
+            if (padded >= EXTRA_SIZE) {
+                return extraBlocks.getLast();
+            }
+            free = extraBlocks.getLast();
+            end = free + EXTRA_SIZE;
         }
-        long address = block + used;
-        used += (size + 7) & -8;
-        return address;
+        free += padded;
+        return free - padded;
     }
 
     /**
@@ -135,6 +142,19 @@ final class Call extends Abi {
         long address = allocate(8L * words.length);
         MemorySegment.copy(words, 0, Libc.MEMORY, JAVA_LONG_UNALIGNED, address, words.length);
         return address;
+    }
+
+    /** Copies the texts, and returns the address of an array of eb_string, or NULL if there are none. */
+    long strings(String argument, List<String> texts) throws Throwable {
+        if (texts.isEmpty()) {
+            return 0;
+        }
+        long[] array = new long[2 * texts.size()];
+        for (int i = 0; i < array.length; i += 2) {
+            array[i] = copy(argument, texts.get(i / 2));
+            array[i + 1] = copiedLength;
+        }
+        return words(array);
     }
 
     /** Copies a struct of options, with its size in front of the fields, and returns its address. */

@@ -8,6 +8,7 @@ import java.util.List;
 
 /** Checks the arguments that the library never sees as they are. Errors have the library's form and names. */
 final class Check {
+    private static final Duration MILLISECOND = Duration.ofMillis(1);
     private static final Duration LONGEST = Duration.ofHours(24);
     private static final Duration LONGEST_DELAY = Duration.ofDays(3650);
     private static final Instant YEAR_10000 = Instant.ofEpochSecond(253_402_300_800L);
@@ -63,6 +64,19 @@ final class Check {
         return millis(argument, duration, LONGEST, "0 through 24 hours");
     }
 
+    /** Does the same as millis for an option of a service or of rules. */
+    static long optionMillis(String argument, Duration duration) {
+        return millis(argument, notBelowMillisecond(argument, duration));
+    }
+
+    /** Refuses a duration between 0 and 1 ms, because its unit is probably wrong. */
+    private static Duration notBelowMillisecond(String argument, Duration duration) {
+        if (notNull(argument, duration).isPositive() && duration.compareTo(MILLISECOND) < 0) {
+            throw invalid(argument, duration + " is less than 1 ms");
+        }
+        return duration;
+    }
+
     /** Returns a duration that may last years, such as a delay, in milliseconds, rounded up. */
     static long delayMillis(String argument, Duration delay) {
         return millis(argument, delay, LONGEST_DELAY, "0 through 3,650 days");
@@ -70,7 +84,7 @@ final class Check {
 
     /** Returns the time for retries in milliseconds, and refuses 0, which the library would take for "not set". */
     static long retryMillis(Duration retryFor) {
-        if (notNull("retry_for", retryFor).isZero()) {
+        if (notBelowMillisecond("retry_for", retryFor).isZero()) {
             throw invalid("retry_for", "is 0; for no retries, use maxAttempts(1)");
         }
         return millis("retry_for", retryFor, LONGEST_DELAY, "1 ms through 3,650 days");

@@ -4,13 +4,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * Options of {@link EventBroker#at}, {@link EventBroker#connect} and {@link MessageBroker#connect}, for example {@code
- * new ConnectOptions().timeout(Duration.ofSeconds(5))}. Options for a file or for a cluster have no effect elsewhere,
- * so the same options suit every address.
+ * Options of {@link EventBroker#at} and {@link MessageBroker#connect}, for example {@code new
+ * ConnectOptions().timeout(Duration.ofSeconds(5))}. Options for a file or for a cluster have no effect elsewhere, so
+ * the same options suit every address.
  */
 public final class ConnectOptions {
-    BrokerOptions limits = new BrokerOptions();
+    private BrokerOptions limits = new BrokerOptions();
     private int capacityPerPartition;
+    private boolean create = true;
     private boolean sync;
     private boolean syncSends = true;
     private long timeout;
@@ -25,7 +26,7 @@ public final class ConnectOptions {
 
     /**
      * Sets how many records a partition can hold. The default is the capacity of the broker, or 1,000,000 for a new
-     * broker. Only {@link EventBroker#at} takes this option, because {@code connect} has an argument for it.
+     * broker. Only {@link EventBroker#at} takes this option.
      */
     public ConnectOptions capacityPerPartition(int capacityPerPartition) {
         this.capacityPerPartition = Check.notZero("capacity_per_partition", capacityPerPartition);
@@ -39,20 +40,35 @@ public final class ConnectOptions {
      * defaults: payloads of text with up to 1 MiB, and 256 MiB in all, but no such limit in a file. {@link
      * BrokerOptions#kafkaLimits} has no effect, because a new broker always has them.
      *
-     * <p>With {@code connect}, all clients must give the same limits.
+     * <p>With {@link MessageBroker#connect}, all clients must give the same limits.
      */
     public ConnectOptions limits(BrokerOptions limits) {
         this.limits = Check.notNull("limits", limits).copy();
         return this;
     }
 
-    /** Makes every call wait for the disk of a file, like {@link FileOptions#sync}. */
+    /**
+     * With false, the broker must exist: a missing broker is an invalid argument, and so is an address of memory. The
+     * default is true. Only {@link EventBroker#at} takes this option.
+     */
+    public ConnectOptions create(boolean create) {
+        this.create = create;
+        return this;
+    }
+
+    /**
+     * Makes every call wait for the disk of a file, also those that take or settle records. By default, the records
+     * that were handled in the last second before a loss of power may come again.
+     */
     public ConnectOptions sync(boolean sync) {
         this.sync = sync;
         return this;
     }
 
-    /** Makes sends wait for the disk of a file, like {@link FileOptions#syncSends}. The default is true. */
+    /**
+     * Makes sends and operators' changes wait for the disk of a file, so that they survive a loss of power. The default
+     * is true. If this and {@link #sync} are false, no call waits, and the disk gets the calls about a second later.
+     */
     public ConnectOptions syncSends(boolean syncSends) {
         this.syncSends = syncSends;
         return this;
@@ -111,13 +127,16 @@ public final class ConnectOptions {
                 c.copiedLength(),
                 c.copy("key", key),
                 c.copiedLength(),
-                c.log(null));
+                create ? 0 : 1);
     }
 
     /** Writes eb_connect_options. */
     long write(Call c) throws Throwable {
         if (capacityPerPartition != 0) {
             throw Check.invalid("options", "only EventBroker.at takes the option capacityPerPartition");
+        }
+        if (!create) {
+            throw Check.invalid("options", "only EventBroker.at takes the option create; use connectExisting");
         }
         return c.options(
                 limits.maxPayload,
@@ -133,7 +152,6 @@ public final class ConnectOptions {
                 c.copiedLength(),
                 c.copy("key", key),
                 c.copiedLength(),
-                limits.maxBytes,
-                c.log(null));
+                limits.maxBytes);
     }
 }

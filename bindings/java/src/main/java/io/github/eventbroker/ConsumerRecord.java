@@ -11,7 +11,7 @@ import java.util.List;
  */
 public record ConsumerRecord(
         String topic, int partition, long offset, String payload, int attempt, long delivery, Attributes attributes)
-        implements Bytes.Payload, EventBroker.Delivered {
+        implements Bytes.Payload {
     static final int HEADER_SIZE = 32;
 
     @Override

@@ -45,10 +45,6 @@ final class FrameWriter {
         return this;
     }
 
-    int size() {
-        return buffer.position();
-    }
-
     byte[] toBytes() {
         return Arrays.copyOf(buffer.array(), buffer.position());
     }

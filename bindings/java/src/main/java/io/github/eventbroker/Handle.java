@@ -33,6 +33,26 @@ final class Handle {
         return new Handle(Call.run(0, numberFrom(open)), null, close);
     }
 
+    /** Does the same as open for a broker that logs. Opening and closing return when their entries are logged. */
+    static Handle openWithLog(Call.Body<?> open, Call.Body<?> close) {
+        var user = new Object();
+        LogThread.addUser(user);
+        try {
+            Handle handle = open(open, c -> {
+                try {
+                    return close.apply(c);
+                } finally {
+                    LogThread.removeUser(user);
+                }
+            });
+            LogThread.flush();
+            return handle;
+        } catch (RuntimeException | Error e) {
+            LogThread.removeUser(user);
+            throw e;
+        }
+    }
+
     /** Returns a handle for a broker that other code closes. */
     static Handle borrow(long number) {
         var owner = new Handle(number, null, _ -> null); // stays open, so topics and consumers do, too

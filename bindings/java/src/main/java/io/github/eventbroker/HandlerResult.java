@@ -79,7 +79,7 @@ final class HandlerResult {
         var parts = new HandlerResult();
         parts.add(result);
         parts.awaitFutures();
-        return parts.failure == null || records.stream().allMatch(HeldRecord::revoked) ? null : parts.failure;
+        return parts.failure != null && records.stream().anyMatch(HeldRecord::awaitsResult) ? parts.failure : null;
     }
 
     private static RuntimeException unchecked(Throwable failure) {

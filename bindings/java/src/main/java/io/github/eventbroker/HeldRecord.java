@@ -6,13 +6,15 @@ import java.time.Duration;
  * A record that your code is handling, in a loop over {@link Records} or in the handler of a {@link Service}.
  *
  * <p>The loop or the service settles the record when your code has finished. To decide yourself, call {@link #ack},
- * {@link #retry}, {@link #reject} or {@link #release}. They return false if the record was already settled, or if
- * it was taken away. They also return false if a cluster does not answer in time, or a file stays locked; the record
- * is then settled if that ends before the broker is closed.
+ * {@link #retryBecause}, {@link #rejectBecause} or {@link #release}. They return false if the record was already
+ * settled, or if it was taken away. They also return false if a cluster does not answer in time, or a file stays
+ * locked; the record is then settled if that ends before the broker is closed.
  */
 public final class HeldRecord implements Bytes.Payload {
     private final Member member; // keeps the garbage collector from ending a loop while its body runs
     final ConsumerRecord record;
+    private volatile boolean answered; // whether the user's code has tried to settle the record or its batch
+    private volatile boolean settled; // whether such a call on this record has counted
 
     HeldRecord(Member member, ConsumerRecord record) {
         this.member = member;
@@ -50,9 +52,12 @@ public final class HeldRecord implements Bytes.Payload {
         return record.attributes();
     }
 
-    /** Returns whether the record is no longer yours, for example because your code has exceeded its time limit. */
+    /**
+     * Returns whether the record was taken away before you settled it, for example because your code has exceeded its
+     * time limit.
+     */
     public boolean revoked() {
-        return !settle(Abi.EVENT_KEEP, 0, null);
+        return !settled && !member.settle(record.delivery(), Abi.EVENT_KEEP, 0, null);
     }
 
     /** Acknowledges the record: it is done. */
@@ -62,33 +67,18 @@ public final class HeldRecord implements Bytes.Payload {
 
     /**
      * Counts a failed attempt. The record comes again after the back-off, or becomes a dead letter if it has no attempt
-     * left.
+     * left. The log and the dead letter have the reason.
      */
-    public boolean retry() {
-        return settle(Abi.EVENT_FAIL, 0, null);
-    }
-
-    /** Does the same as {@link #retry()}. If the record becomes a dead letter, it keeps the reason. */
     public boolean retryBecause(String reason) {
         return settle(Abi.EVENT_FAIL, 0, Check.reason(reason));
     }
 
-    /** Counts a failed attempt, with {@code rest} instead of the usual back-off. */
-    public boolean retry(Duration rest) {
-        return settle(Abi.EVENT_RETRY, Check.millis("rest", rest), null);
-    }
-
-    /** Does the same as {@link #retry(Duration)}. If the record becomes a dead letter, it keeps the reason. */
+    /** Does the same as {@link #retryBecause(String)}, with {@code rest} instead of the usual back-off. */
     public boolean retryBecause(Duration rest, String reason) {
         return settle(Abi.EVENT_RETRY, Check.millis("rest", rest), Check.reason(reason));
     }
 
-    /** Makes the record a dead letter now, if there is room; see {@link EventBroker#deadLetters}. */
-    public boolean reject() {
-        return settle(Abi.EVENT_REJECT, 0, null);
-    }
-
-    /** Does the same as {@link #reject()}, with a reason for {@link EventBroker#failures}. */
+    /** Makes the record a dead letter now, if there is room. {@link EventBroker#failures} shows the reason. */
     public boolean rejectBecause(String reason) {
         return settle(Abi.EVENT_REJECT, 0, Check.reason(reason));
     }
@@ -110,7 +100,21 @@ public final class HeldRecord implements Bytes.Payload {
                 + attempt() + "]";
     }
 
+    void markAnswered() {
+        answered = true;
+    }
+
+    /** Returns whether the result of the user's code still decides what becomes of the record. */
+    boolean awaitsResult() {
+        return !answered && !revoked();
+    }
+
     private boolean settle(long outcome, long rest, String reason) {
-        return member.settle(record.delivery(), outcome, rest, reason);
+        boolean counts = member.settle(record.delivery(), outcome, rest, reason);
+        if (counts) {
+            settled = true;
+        }
+        markAnswered();
+        return counts;
     }
 }

@@ -24,13 +24,13 @@ public final class JoinRules {
      * Sets the back-off after {@link Consumer.Outcome#FAIL}, like {@link ServeOptions#backoff}. The default is zero.
      */
     public JoinRules backoff(Duration backoff) {
-        this.backoff = Check.millis("backoff", backoff);
+        this.backoff = Check.optionMillis("backoff", backoff);
         return this;
     }
 
     /** Sets the longest back-off. Zero selects the default: ten seconds, or the first back-off if that is longer. */
     public JoinRules maxBackoff(Duration maxBackoff) {
-        this.maxBackoff = Check.millis("max_backoff", maxBackoff);
+        this.maxBackoff = Check.optionMillis("max_backoff", maxBackoff);
         return this;
     }
 
@@ -45,7 +45,7 @@ public final class JoinRules {
      * default, five minutes.
      */
     public JoinRules handOver(Duration handOver) {
-        this.handOver = Check.millis("hand_over", handOver);
+        this.handOver = Check.optionMillis("hand_over", handOver);
         return this;
     }
 

@@ -8,7 +8,7 @@ final class Log {
     // Hooks run in no order, and a user's hook may still drain. So the library counts lost records after all hooks.
     private static final Thread EXIT = Wait.daemon("eventbroker-exit").unstarted(() -> {
         Call.run(0, Call::reportUnhandledAtExit);
-        BrokerLog.endAll();
+        LogThread.endAtExit();
     });
 
     static final int MAX_TEXT = 2000; // characters of the text of an exception

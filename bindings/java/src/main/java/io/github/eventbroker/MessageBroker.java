@@ -52,7 +52,12 @@ public final class MessageBroker implements AutoCloseable {
         this.handle = handle;
     }
 
-    /** Connects to the broker with this name in a cluster, like {@link EventBroker#connect(String, String, int)}. */
+    /**
+     * Connects to the broker with this name in a cluster. The first client creates the broker, and later clients must
+     * give the same {@code maxAttempts}. {@link EventBroker#at(String)} describes the errors of a cluster.
+     *
+     * @param url a NATS server, for example {@code nats://localhost:4222}, or several with commas
+     */
     public static MessageBroker connect(String url, String name, int maxAttempts) {
         return connect(url, name, maxAttempts, new ConnectOptions());
     }
@@ -61,12 +66,14 @@ public final class MessageBroker implements AutoCloseable {
     public static MessageBroker connect(String url, String name, int maxAttempts, ConnectOptions options) {
         Check.notNull("options", options);
         Call.Body<?> connect = c -> c.messageConnect(url, name, maxAttempts, options.write(c), c.output());
-        return new MessageBroker(Wait.offCarrier(() -> Handle.open(connect, Call::messageClose)));
+        return new MessageBroker(Wait.offCarrier(() -> Handle.openWithLog(connect, Call::messageClose)));
     }
 
     /**
-     * Takes {@code maxAttempts} and the limits from the cluster, like {@link EventBroker#connectExisting(String,
-     * String)}.
+     * Does the same as {@link #connect(String, String, int)}, but takes {@code maxAttempts} and the limits from the
+     * cluster.
+     *
+     * @throws IllegalArgumentException also if no client has created the broker yet
      */
     public static MessageBroker connectExisting(String url, String name) {
         return connectExisting(url, name, new ConnectOptions());
@@ -76,7 +83,7 @@ public final class MessageBroker implements AutoCloseable {
     public static MessageBroker connectExisting(String url, String name, ConnectOptions options) {
         Check.notNull("options", options);
         Call.Body<?> connect = c -> c.messageConnectExisting(url, name, options.write(c), 0, c.output());
-        return new MessageBroker(Wait.offCarrier(() -> Handle.open(connect, Call::messageClose)));
+        return new MessageBroker(Wait.offCarrier(() -> Handle.openWithLog(connect, Call::messageClose)));
     }
 
     /** Returns an object for a broker that exists in this process, like {@link EventBroker#fromHandle}. */

@@ -2,7 +2,6 @@ package io.github.eventbroker;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -11,51 +10,11 @@ import java.util.List;
  * name the record.
  */
 public final class ProducerRecord {
-    /**
-     * The arguments {@code records} and {@code count} of eb_event_send_many, or of eb_event_send_records if the frame
-     * is extended. An extended frame has four more fields in each record, so it costs more.
-     */
-    record Frame(byte[] bytes, int count, boolean isExtended) {
-        /** At most this many bytes of a record in the frame do not count for the option maxPayload. */
-        private static final int UNCOUNTED = 16 + 7 + Abi.EVENT_MIN_ATTRIBUTES + 32;
-
-        static Frame of(List<ProducerRecord> records, int maxPayload) {
-            List<ProducerRecord> batch = Check.batch("records", records, Abi.EVENT_MAX_BATCH);
-            boolean isExtended = false;
-            for (ProducerRecord record : batch) {
-                isExtended |= record.needsExtension();
-            }
-            var frame = new FrameWriter();
-            int count = 0;
-            for (ProducerRecord record : batch) {
-                long limit = (long) frame.size() + maxPayload + UNCOUNTED;
-                try {
-                    record.write(frame);
-                    if (isExtended) {
-                        record.writeExtension(frame);
-                    }
-                } catch (IllegalArgumentException e) {
-                    String[] parts = e.getMessage().split(": ", 3); // as Check.invalid has joined them
-                    throw Check.invalid("records", parts[1] + " of record " + count + ": " + parts[2]);
-                }
-                count++;
-                if (frame.size() > limit) {
-                    break; // the library refuses the batch, so it needs no copy of the rest
-                }
-            }
-            return new Frame(frame.toBytes(), count, isExtended);
-        }
-    }
-
     private final String payload;
-    private String key = "";
-    private List<String> headers = List.of(); // names and values in turns
-    private Integer partition;
+    private final SendOptions options = new SendOptions(); // without the times, which sendMany validates
     private Instant time;
-    private String id = "";
     private Duration delay;
     private Instant notBefore;
-    private boolean latest;
 
     /** Creates a record without a key and headers. */
     public ProducerRecord(String payload) {
@@ -69,23 +28,19 @@ public final class ProducerRecord {
 
     /** Sets the key. Null and "" mean that the record has none. */
     public ProducerRecord key(String key) {
-        this.key = key == null ? "" : key;
+        options.key(key);
         return this;
     }
 
     /** Adds a header. Several headers may have the same name. */
     public ProducerRecord header(String name, String value) {
-        if (headers.isEmpty()) {
-            headers = new ArrayList<>();
-        }
-        headers.add(name);
-        headers.add(value);
+        options.addHeader(name, value);
         return this;
     }
 
     /** Sets the partition, instead of choosing it by the key. */
     public ProducerRecord partition(int partition) {
-        this.partition = partition;
+        options.partition(partition);
         return this;
     }
 
@@ -97,7 +52,7 @@ public final class ProducerRecord {
 
     /** Sets the id. Null and "" mean that the record has none. */
     public ProducerRecord id(String id) {
-        this.id = id == null ? "" : id;
+        options.id(id);
         return this;
     }
 
@@ -118,45 +73,53 @@ public final class ProducerRecord {
      * never waits for room. The default is false.
      */
     public ProducerRecord latest(boolean latest) {
-        this.latest = latest;
+        options.latest(latest);
         return this;
     }
 
     @Override
     public String toString() {
-        return "ProducerRecord[key=" + Bytes.shorten(key) + ", payload=" + Bytes.shorten(payload) + "]";
+        return "ProducerRecord[key=" + Bytes.shorten(options.key) + ", payload=" + Bytes.shorten(payload) + "]";
     }
 
-    private void write(FrameWriter frame) {
-        if (partition != null && partition < 0) { // the library would take -1 for any partition
-            throw Check.invalid("partition", partition + " is negative");
+    boolean hasId() {
+        return options.hasId();
+    }
+
+    /** Returns an unmodifiable copy. It ends with a record that is too long, because the library refuses the batch. */
+    static List<ProducerRecord> batchOf(List<ProducerRecord> records, int maxPayload) {
+        List<ProducerRecord> batch = Check.batch("records", records, Abi.EVENT_MAX_BATCH);
+        for (int i = 0; i < batch.size(); i++) {
+            ProducerRecord record = batch.get(i);
+            if (Bytes.leastSize(record.payload) + record.options.leastSize() > maxPayload) {
+                return batch.subList(0, i + 1);
+            }
         }
-        frame.number(partition == null ? -1 : partition)
-                .string("payload", payload)
-                .number(time == null ? Long.MIN_VALUE : Check.millis("time", time))
-                .string("key", key);
-        int count = 0; // ends after the header with which every broker refuses the record
-        for (long size = 0; count < headers.size() && size <= Abi.EVENT_MAX_PAYLOAD; count += 2) {
-            size += 16L + length(headers.get(count)) + length(headers.get(count + 1));
+        return batch;
+    }
+
+    /** Writes an array of eb_event_producer_record. */
+    static long write(Call c, List<ProducerRecord> batch) throws Throwable {
+        long[] words = new long[3 * batch.size()];
+        for (int i = 0; i < batch.size(); i++) {
+            ProducerRecord record = batch.get(i);
+            try {
+                words[3 * i] = c.copy("payload", record.payload);
+                words[3 * i + 1] = c.copiedLength();
+                words[3 * i + 2] = record.writeOptions(c);
+            } catch (IllegalArgumentException e) {
+                String[] parts = e.getMessage().split(": ", 3); // as Check.invalid has joined them
+                throw Check.invalid("records", parts[1] + " of record " + i + ": " + parts[2]);
+            }
         }
-        frame.number(count / 2);
-        for (int i = 0; i < count; i++) {
-            frame.string("headers", headers.get(i));
-        }
+        return c.words(words);
     }
 
-    private boolean needsExtension() {
-        return !id.isEmpty() || delay != null || notBefore != null || latest;
-    }
-
-    private void writeExtension(FrameWriter frame) {
-        frame.string("id", id)
-                .number(delay == null ? 0 : Check.delayMillis("delay", delay))
-                .number(notBefore == null ? 0 : Check.notBeforeMillis(notBefore))
-                .number(latest ? Abi.EVENT_LATEST : 0);
-    }
-
-    private static int length(String text) {
-        return text == null ? 0 : text.length();
+    private long writeOptions(Call c) throws Throwable {
+        return options.write(
+                c,
+                time == null ? SendOptions.NO_TIME : Check.millis("time", time),
+                delay == null ? 0 : Check.delayMillis("delay", delay),
+                notBefore == null ? 0 : Check.notBeforeMillis(notBefore));
     }
 }

@@ -107,7 +107,8 @@ public final class PubSub implements AutoCloseable {
     public PubSub(PubSubOptions options) {
         blockTimeout = Check.notNull("options", options).blockTimeout;
         borrowed = false;
-        handle = Wait.offCarrier(() -> Handle.open(c -> c.pubsubNew(options.write(c), c.output()), PubSub::beginClose));
+        Call.Body<?> open = c -> c.pubsubNew(options.write(c), c.output());
+        handle = Wait.offCarrier(() -> Handle.openWithLog(open, PubSub::beginClose));
         subscriptions = new Subscriptions(handle, options.dispatcher == Dispatcher.LANES);
         try {
             subscriptions.startLog();
@@ -147,7 +148,7 @@ public final class PubSub implements AutoCloseable {
 
     /** Adds a topic that keeps only its last {@code retain} messages, or all for 0. */
     public boolean createTopic(String topic, int retain) {
-        return handle.call(c -> c.pubsubCreateTopicWithLog(topic, retain, c.log(null)) == 1);
+        return handle.call(c -> c.pubsubCreateTopic(topic, retain) == 1);
     }
 
     /**
@@ -318,7 +319,7 @@ public final class PubSub implements AutoCloseable {
 
     private static Void beginClose(Call c) throws Throwable {
         try {
-            BrokerLog.close(c, call -> call.pubsubClose(0));
+            c.pubsubClose(0);
         } catch (TimedOutException | StorageException _) {
             // close asks again.
         }

@@ -7,17 +7,18 @@ import java.util.List;
 
 /** Options of {@link EventBroker#send}, for example {@code new SendOptions().key("customer-7")}. */
 public final class SendOptions {
-    private static final long NOW = Long.MIN_VALUE; // EB_EVENT_NOW
-    private static final byte[] NO_ATTRIBUTES = {};
+    static final long NO_TIME = -1;
+    private static final long STRUCT_SIZE = 14 * 8;
+    private static final int HEADER_COST = 16; // the bytes of a header that count for maxPayload, beside its texts
 
-    int partition = -1;
-    long delay;
-    long notBefore;
-    private long time = NOW;
-    private String key = "";
+    String key = "";
     private String id = "";
+    private List<String> headers = List.of(); // names and values in turns
+    private Integer partition; // null if it is not set
+    private long time = NO_TIME;
+    private long delay;
+    private long notBefore;
     private boolean latest;
-    private final List<Attributes.Header> headers = new ArrayList<>();
 
     /** Creates the default options. */
     public SendOptions() {}
@@ -33,13 +34,14 @@ public final class SendOptions {
 
     /** Adds a header. Several headers may have the same name. */
     public SendOptions header(String name, String value) {
-        headers.add(new Attributes.Header(name, value));
+        var header = new Attributes.Header(name, value);
+        addHeader(header.name(), header.value());
         return this;
     }
 
     /** Sets the partition, instead of choosing it by the key. */
     public SendOptions partition(int partition) {
-        this.partition = Check.range("partition", partition, 0, Abi.EVENT_MAX_PARTITIONS - 1);
+        this.partition = partition;
         return this;
     }
 
@@ -96,42 +98,63 @@ public final class SendOptions {
         return !id.isEmpty();
     }
 
-    /** Returns whether only the frame "record" can carry these options. The frame "attributes" costs less. */
-    boolean needsRecord() {
-        return hasId() || latest;
-    }
-
-    /** Returns the frame "record". */
-    byte[] record(String payload) {
-        return writeAttributes(new FrameWriter().number(partition).string("payload", payload))
-                .string("id", id)
-                .number(delay)
-                .number(notBefore)
-                .number(latest ? Abi.EVENT_LATEST : 0)
-                .toBytes();
-    }
-
-    /** Returns the frame "attributes". */
-    byte[] attributes() {
-        if (time == NOW && key.isEmpty() && headers.isEmpty()) {
-            return NO_ATTRIBUTES;
+    void addHeader(String name, String value) {
+        if (headers.isEmpty()) {
+            headers = new ArrayList<>();
         }
-        return writeAttributes(new FrameWriter()).toBytes();
+        headers.add(name);
+        headers.add(value);
+    }
+
+    /** Returns a lower bound of the bytes that the options count for {@link BrokerOptions#maxPayload}. */
+    long leastSize() {
+        long size = (long) key.length() + id.length();
+        for (int i = 0; i < headers.size(); i += 2) {
+            size += leastSizeOfHeader(i);
+        }
+        return size;
+    }
+
+    /** Writes eb_event_send_options, or returns NULL for the defaults. */
+    long write(Call c) throws Throwable {
+        return write(c, time, delay, notBefore);
+    }
+
+    /** Does the same as write, with other times. */
+    long write(Call c, long time, long delay, long notBefore) throws Throwable {
+        boolean hasAttributes = !key.isEmpty() || !headers.isEmpty() || time != NO_TIME || hasId();
+        boolean isDelayed = delay != 0 || notBefore != 0;
+        if (!hasAttributes && !isDelayed && partition == null && !latest) {
+            return 0;
+        }
+        List<String> sent = headersToSend();
+        return c.words(
+                STRUCT_SIZE,
+                key.isEmpty() ? 0 : c.copy("key", key),
+                key.isEmpty() ? 0 : c.copiedLength(),
+                id.isEmpty() ? 0 : c.copy("id", id),
+                id.isEmpty() ? 0 : c.copiedLength(),
+                c.strings("headers", sent), // an eb_event_header has the layout of two eb_string
+                sent.size() / 2,
+                partition == null ? 0 : 1,
+                partition == null ? 0 : partition,
+                time == NO_TIME ? 0 : 1,
+                time == NO_TIME ? 0 : time,
+                delay,
+                notBefore,
+                latest ? 1 : 0);
     }
 
     /** Leaves out the headers after the one with which every broker refuses the record. */
-    private FrameWriter writeAttributes(FrameWriter out) {
-        int count = 0;
-        for (long size = 0; count < headers.size() && size <= Abi.EVENT_MAX_PAYLOAD; count++) {
-            size += 16L
-                    + headers.get(count).name().length()
-                    + headers.get(count).value().length();
+    private List<String> headersToSend() {
+        int end = 0;
+        for (long size = 0; end < headers.size() && size <= Abi.EVENT_MAX_PAYLOAD; end += 2) {
+            size += leastSizeOfHeader(end);
         }
-        return out.number(time)
-                .string("key", key)
-                .list(
-                        headers.subList(0, count),
-                        (frame, header) ->
-                                frame.string("headers", header.name()).string("headers", header.value()));
+        return end == headers.size() ? headers : headers.subList(0, end);
+    }
+
+    private long leastSizeOfHeader(int index) {
+        return HEADER_COST + Bytes.leastSize(headers.get(index)) + Bytes.leastSize(headers.get(index + 1));
     }
 }

@@ -6,15 +6,16 @@ import java.util.function.BiConsumer;
 /**
  * Options of {@link EventBroker#serve} and {@link EventBroker#serveBatches}, for example {@code new
  * ServeOptions().workers(3)}. By default, a failing record is retried for an hour, with back-offs from 100 ms to a
- * minute.
+ * minute. A duration between 0 and 1 ms is an invalid argument, because its unit is probably wrong.
  */
 public final class ServeOptions {
+    // As in eb_event_service_options, 0 is the library's default, and Abi.OFF stands for a written 0 or false.
     int workers = 1;
-    private Integer maxAttempts; // null if it is not set
+    private long maxAttempts;
     private long retryFor;
-    private long backoff = 100;
+    private long backoff;
     private long maxBackoff;
-    private Boolean jitter; // null if it is not set
+    private long jitter;
     long handlerTimeout;
     private int order = EventBroker.Order.OMITTED;
     private int prefetch;
@@ -64,7 +65,7 @@ public final class ServeOptions {
      * limited; see {@link #retryFor}. If you set only this option, the time has no limit.
      */
     public ServeOptions maxAttempts(int maxAttempts) {
-        this.maxAttempts = Check.range("max_attempts", maxAttempts, 0, Integer.MAX_VALUE);
+        this.maxAttempts = offIfZero(Check.range("max_attempts", maxAttempts, 0, Integer.MAX_VALUE));
         return this;
     }
 
@@ -73,7 +74,7 @@ public final class ServeOptions {
      * further attempt, up to {@link #maxBackoff}.
      */
     public ServeOptions backoff(Duration backoff) {
-        this.backoff = Check.millis("backoff", backoff);
+        this.backoff = offIfZero(Check.optionMillis("backoff", backoff));
         return this;
     }
 
@@ -82,7 +83,7 @@ public final class ServeOptions {
      * back-off if that is longer. The default is a minute.
      */
     public ServeOptions maxBackoff(Duration maxBackoff) {
-        this.maxBackoff = Check.millis("max_backoff", maxBackoff);
+        this.maxBackoff = Check.optionMillis("max_backoff", maxBackoff);
         return this;
     }
 
@@ -91,7 +92,7 @@ public final class ServeOptions {
      * is true.
      */
     public ServeOptions jitter(boolean jitter) {
-        this.jitter = jitter;
+        this.jitter = jitter ? Abi.ON : Abi.OFF;
         return this;
     }
 
@@ -103,7 +104,7 @@ public final class ServeOptions {
      * that a handler creates inherit this.
      */
     public ServeOptions handlerTimeout(Duration handlerTimeout) {
-        this.handlerTimeout = Check.millis("handler_timeout", handlerTimeout);
+        this.handlerTimeout = Check.optionMillis("handler_timeout", handlerTimeout);
         return this;
     }
 
@@ -113,7 +114,7 @@ public final class ServeOptions {
      * {@link EventBroker#serveBatches} refuses it.
      */
     public ServeOptions prefetch(int prefetch) {
-        this.prefetch = prefetch;
+        this.prefetch = Check.range("prefetch", prefetch, 0, Abi.EVENT_MAX_BATCH);
         return this;
     }
 
@@ -167,21 +168,23 @@ public final class ServeOptions {
 
     /** Writes eb_event_service_options. */
     long write(Call c, long flags) throws Throwable {
-        long attemptsFlag = maxAttempts == null ? Abi.EVENT_DEFAULT_ATTEMPTS : 0;
-        long jitterFlag = Boolean.FALSE.equals(jitter) ? Abi.EVENT_NO_JITTER : 0;
         long name = c.copy("member", member);
         return c.options(
                 workers,
-                maxAttempts == null ? 0 : maxAttempts,
+                maxAttempts,
                 backoff,
-                flags | Abi.EVENT_NO_DEFAULTS | attemptsFlag | jitterFlag,
+                flags,
                 name,
                 c.copiedLength(),
                 maxBackoff,
-                Boolean.TRUE.equals(jitter) ? 1 : 0,
+                jitter,
                 handlerTimeout,
                 order,
                 prefetch,
                 retryFor);
+    }
+
+    private static long offIfZero(long value) {
+        return value == 0 ? Abi.OFF : value;
     }
 }

@@ -65,7 +65,7 @@ final class Subscriptions {
     private final Set<Slot> slots = ConcurrentHashMap.newKeySet();
     private final AtomicInteger missingThreads = new AtomicInteger(); // threads of the pool that could not be started
     private final AtomicInteger settling = new AtomicInteger(); // threads of the broker that settle a failed attempt
-    private volatile Handle processLog; // outlives the broker's handle, because close waits for handlers; may be null
+    private volatile Handle logUser; // outlives the broker's handle, because close waits for handlers; may be null
 
     // Unstarted threads for the pool. A thread inherits thread-locals from its creator, so each thread of the pool
     // creates a standby before its first handler can change them.
@@ -217,13 +217,13 @@ final class Subscriptions {
         }
     }
 
-    /** Passes the warnings that no call returns to the logger, such as those about timeouts and skipped messages. */
+    /** Keeps the thread of the log until finishLog, for the warnings about handlers that close waits for. */
     void startLog() {
-        processLog = new Handle(broker.number, null, c -> {
-            ProcessLog.removeUser(c.handle());
+        logUser = new Handle(broker.number, null, c -> {
+            LogThread.removeUser(c.handle());
             return null;
         });
-        ProcessLog.addUser(broker.number);
+        LogThread.addUser(broker.number);
     }
 
     /** Waits until the failed attempts of the closed broker are logged. An interrupt ends the wait, and remains set. */
@@ -234,8 +234,8 @@ final class Subscriptions {
                 && !Thread.currentThread().isInterrupted()) {
             LockSupport.parkNanos(1_000_000);
         }
-        if (processLog != null) {
-            processLog.close();
+        if (logUser != null) {
+            logUser.close();
         }
     }
 
@@ -379,14 +379,14 @@ final class Subscriptions {
     }
 
     private static boolean settleOnly(Slot slot) {
-        String text = slot.outcome == Abi.PUBSUB_FAILED ? describeFailure(slot) : null;
         long status;
-        if (slot.thrown == null) {
-            status = Call.run(slot.token, c -> c.pubsubSettleWithLog(slot.outcome, text, c.log(null)));
-        } else {
-            String reason = Reason.of(slot.thrown);
+        if (slot.outcome == Abi.PUBSUB_FAILED) {
+            String text = describeFailure(slot);
+            String reason = slot.thrown == null ? text : Reason.of(slot.thrown);
             Throwable shown = slot.thrown instanceof Error && slot.walk != 0 ? null : slot.thrown; // drain throws it
             status = Call.run(slot.token, c -> c.pubsubFail(text, reason, c.log(shown)));
+        } else {
+            status = Call.run(slot.token, c -> c.pubsubSettle(slot.outcome, null));
         }
         slot.token = 0;
         return status == 1;

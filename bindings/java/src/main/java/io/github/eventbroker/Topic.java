@@ -1,6 +1,5 @@
 package io.github.eventbroker;
 
-import io.github.eventbroker.EventBroker.Position;
 import java.time.Duration;
 import java.util.List;
 
@@ -27,55 +26,31 @@ public final class Topic implements AutoCloseable {
     }
 
     /** Publishes a record, like {@link EventBroker#send(String, String)}. */
-    public Position send(String payload) {
+    public Receipt send(String payload) {
         return send(payload, new SendOptions());
     }
 
     /** Publishes a record, like {@link EventBroker#send(String, String, SendOptions)}. */
-    public Position send(String payload, SendOptions options) {
-        return Sending.POSITION.sendToTopic(handle, payload, options);
+    public Receipt send(String payload, SendOptions options) {
+        return Sending.sendToTopic(handle, payload, options);
     }
 
     /** Publishes a record and waits for room, like {@link EventBroker#send(String, String, SendOptions, Duration)}. */
-    public Position send(String payload, SendOptions options, Duration timeout) throws InterruptedException {
+    public Receipt send(String payload, SendOptions options, Duration timeout) throws InterruptedException {
         handle.checkOpen();
         return broker.send(name, payload, options, timeout);
     }
 
-    /** Publishes a record, like {@link EventBroker#sendWithReceipt(String, String, SendOptions)}. */
-    public Receipt sendWithReceipt(String payload, SendOptions options) {
-        return Sending.RECEIPT.sendToTopic(handle, payload, options);
-    }
-
-    /** Waits for room, like {@link EventBroker#sendWithReceipt(String, String, SendOptions, Duration)}. */
-    public Receipt sendWithReceipt(String payload, SendOptions options, Duration timeout) throws InterruptedException {
-        handle.checkOpen();
-        return broker.sendWithReceipt(name, payload, options, timeout);
-    }
-
     /** Publishes all records or none, like {@link EventBroker#sendMany(String, List)}. */
-    public List<Position> sendMany(List<ProducerRecord> records) {
+    public List<Receipt> sendMany(List<ProducerRecord> records) {
         handle.checkOpen();
         return broker.sendMany(name, records);
     }
 
     /** Publishes all records or none, and waits for room, like {@link EventBroker#sendMany(String, List, Duration)}. */
-    public List<Position> sendMany(List<ProducerRecord> records, Duration timeout) throws InterruptedException {
+    public List<Receipt> sendMany(List<ProducerRecord> records, Duration timeout) throws InterruptedException {
         handle.checkOpen();
         return broker.sendMany(name, records, timeout);
-    }
-
-    /** Publishes all records or none, like {@link EventBroker#sendManyWithReceipts(String, List)}. */
-    public List<Receipt> sendManyWithReceipts(List<ProducerRecord> records) {
-        handle.checkOpen();
-        return broker.sendManyWithReceipts(name, records);
-    }
-
-    /** Waits for room, like {@link EventBroker#sendManyWithReceipts(String, List, Duration)}. */
-    public List<Receipt> sendManyWithReceipts(List<ProducerRecord> records, Duration timeout)
-            throws InterruptedException {
-        handle.checkOpen();
-        return broker.sendManyWithReceipts(name, records, timeout);
     }
 
     /** Does the same as {@link #publish}, with bytes; see {@link Bytes}. */
@@ -84,17 +59,17 @@ public final class Topic implements AutoCloseable {
     }
 
     /** Does the same as {@link #send(String)}, with bytes. */
-    public Position sendBytes(byte[] payload) {
+    public Receipt sendBytes(byte[] payload) {
         return send(Bytes.payload(payload));
     }
 
     /** Does the same as {@link #send(String, SendOptions)}, with bytes. */
-    public Position sendBytes(byte[] payload, SendOptions options) {
+    public Receipt sendBytes(byte[] payload, SendOptions options) {
         return send(Bytes.payload(payload), options);
     }
 
     /** Does the same as {@link #send(String, SendOptions, Duration)}, with bytes. */
-    public Position sendBytes(byte[] payload, SendOptions options, Duration timeout) throws InterruptedException {
+    public Receipt sendBytes(byte[] payload, SendOptions options, Duration timeout) throws InterruptedException {
         return send(Bytes.payload(payload), options, timeout);
     }
 

@@ -18,11 +18,12 @@
  * <p><b>Limits.</b> In a broker that {@link EventBroker#at} has created, a record has up to 1 MiB of text in UTF-8,
  * with its key and headers, and a partition holds 1,000,000 records. In memory and in a cluster, the broker is full at
  * 256 MiB. {@link ConnectOptions} change these limits. Names of topics, groups and members have 1 to 249 characters:
- * letters A-Z and a-z, digits, dots, _ and -. With a constructor or {@code connect}, a record has up to 1,024 bytes,
- * and a name up to 64 characters without dots, unless you pass {@link BrokerOptions}.
+ * letters A-Z and a-z, digits, dots, _ and -. With a constructor or {@link MessageBroker#connect}, a record has up to
+ * 1,024 bytes, and a name up to 64 characters without dots, unless you pass {@link BrokerOptions}.
  *
  * <p><b>Values.</b> Durations are rounded up to milliseconds, and may be up to 24 hours, unless a method allows more.
- * Results are immutable, or copies. A method reads its options when you call it, so you can change them afterwards.
+ * The options of a service refuse a duration between 0 and 1 ms. Results are immutable, or copies. A method reads its
+ * options when you call it, so you can change them afterwards.
  *
  * <p><b>Threads.</b> Any number of platform threads and virtual threads may use the same broker. Each call is atomic.
  * Virtual threads free their carrier while they wait; with a file or a cluster, each of their calls borrows a platform
@@ -40,10 +41,10 @@
  * record or member that is left over, and {@link EventBroker#leave} frees it.
  *
  * <p><b>Warnings</b> go to the {@link System.Logger} named {@code io.github.eventbroker}. A damaged block and the end
- * of a failed service have the level ERROR. Each open file has a daemon thread for its warnings, {@code
- * eventbroker-log}, and the other open brokers share one. {@code close} returns after the last warning. Warnings go to
- * standard error if more than 4,096 wait for a slow logger, or if the JVM is shutting down. At the start of a shutdown,
- * one may appear in both places.
+ * of a failed service have the level ERROR. While a broker is open, the daemon thread {@code eventbroker-log} logs the
+ * warnings of files, clusters and calls such as {@code create}, so they may come after the call has returned. {@code
+ * close} returns after the last warning. Warnings go to standard error if more than 4,096 wait for a slow logger, or if
+ * the JVM is shutting down. At the start of a shutdown, one may appear in both places.
  *
  * <p><b>The library</b> is loaded once in a process, from {@code EVENTBROKER_LIBRARY} or from a copy in {@code
  * java.io.tmpdir}. On Windows, one copy of each version stays in {@code %LOCALAPPDATA%\eventbroker}; you can delete it

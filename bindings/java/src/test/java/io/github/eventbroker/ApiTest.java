@@ -136,7 +136,6 @@ class ApiTest {
                 Path.of("t"),
                 EventBroker.Order.KEY,
                 new Settlement(0, 1, Outcome.ACK, Duration.ZERO),
-                new ConnectOptions[0],
                 new long[0],
                 new byte[0],
                 (Service.HandlerWithResult) _ -> null,
@@ -186,9 +185,9 @@ class ApiTest {
         var messages = Collections.nCopies(1024, new EventBroker.Message(0, text));
         var options = new SendOptions();
         messages.forEach(_ -> options.header("h", text));
-        var letters = Collections.nCopies(Integer.MAX_VALUE, new ConsumerRecord("t", 0, 0, "", 1, 1, null));
+        var letters = Collections.nCopies(Integer.MAX_VALUE, new EventBroker.Failure(null, "", "", null));
         assertRefuses("messages: .* max_payload is 1024", () -> broker.publishMany("t", messages));
-        assertRefuses("attributes: .* max_payload .*", () -> broker.send("t", "", options));
+        assertRefuses("headers: .* max_payload .*", () -> broker.send("t", "", options));
         assertRefuses("deliveries: .* at most 2147483639 .*", () -> broker.discard("t", "g", letters));
     }
 
@@ -250,8 +249,8 @@ class ApiTest {
         String shown = length == 100 ? text : text.substring(0, 200) + "... (101 characters)";
         List<Record> records = List.of(
                 new BrokerRecord("t", 1, 2, text),
-                new ConsumerRecord("t", 1, 2, text, 3, 4, new Attributes(Instant.EPOCH, text, List.of())),
-                new Attributes(null, null, List.of(new Attributes.Header("h", text))),
+                new ConsumerRecord("t", 1, 2, text, 3, 4, new Attributes(Instant.EPOCH, text, List.of(), null)),
+                new Attributes(null, null, List.of(new Attributes.Header("h", text)), "i"),
                 new EventBroker.Message(1, text),
                 new MessageBroker.Delivery("t", 1, text, 2),
                 new MessageBroker.DeadLetter("t", 1, text, 2),
@@ -333,6 +332,20 @@ class ApiTest {
         assertEquals(time.plusMillis(1), broker.details("t").nextDue());
         var shortest = new SendOptions().delay(Duration.ofNanos(1));
         assertEquals(EventBroker.DELAYED, broker.send("t", "b", shortest).offset());
+    }
+
+    @Test
+    void anOptionBelowAMillisecondIsRefused() {
+        Duration tiny = Duration.ofMillis(1).minusNanos(1);
+        var options = new ServeOptions();
+        var rules = new JoinRules();
+        assertRefuses("backoff: .* less than 1 ms", () -> options.backoff(tiny));
+        assertRefuses("max_backoff: .* less than 1 ms", () -> options.maxBackoff(tiny));
+        assertRefuses("handler_timeout: .* less than 1 ms", () -> options.handlerTimeout(tiny));
+        assertRefuses("retry_for: .* less than 1 ms", () -> options.retryFor(tiny));
+        assertRefuses("backoff: .* less than 1 ms", () -> rules.backoff(tiny));
+        assertRefuses("max_backoff: .* less than 1 ms", () -> rules.maxBackoff(tiny));
+        assertRefuses("hand_over: .* less than 1 ms", () -> rules.handOver(tiny));
     }
 
     @Test

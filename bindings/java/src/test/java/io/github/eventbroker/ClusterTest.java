@@ -12,7 +12,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.eventbroker.Consumer.Outcome;
 import io.github.eventbroker.Consumer.Settlement;
-import io.github.eventbroker.EventBroker.Position;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,9 +47,13 @@ class ClusterTest {
     @BeforeEach
     void startCluster(@TempDir Path folder) throws Exception {
         startEmpty(folder, "-1");
-        broker = EventBroker.connect(url, "n", 1, options);
+        broker = connect(1, options);
         broker.create("t", 1);
         broker.send("t", "a");
+    }
+
+    EventBroker connect(int capacity, ConnectOptions others) {
+        return EventBroker.at(url + "/n", others.capacityPerPartition(capacity));
     }
 
     void startEmpty(Path folder, String port) throws Exception {
@@ -116,7 +119,7 @@ class ClusterTest {
     @Test
     void aWarningIsLogged() {
         try (var warnings = new Warnings()) {
-            EventBroker.connect(url + "," + url, "n", 1, options).close();
+            EventBroker.at(url + "," + url + "/n", options).close();
             assertEquals(1, warnings.with("runs alone").size());
         }
     }
@@ -124,7 +127,7 @@ class ClusterTest {
     @Test
     void connectionsShareTheBrokers() throws Exception {
         var sending = start(true, () -> broker.send("t", "b", new SendOptions(), HANG_LIMIT));
-        try (var other = EventBroker.connect(url, "n", 1, options)) {
+        try (var other = connect(1, options)) {
             Consumer consumer = other.topic("t").join("g", "m");
             assertEquals(List.of(0), consumer.nextRebalance(HANG_LIMIT).assigned());
             var done = new Settlement(
@@ -136,16 +139,16 @@ class ClusterTest {
                             .getFirst()
                             .payload());
         }
-        assertEquals(new Position(0, 1), sending.result());
-        options.limits(new BrokerOptions().binary(true));
-        try (var first = MessageBroker.connect(url, "n", 3, options);
+        assertEquals(new Receipt(0, 1, false), sending.result());
+        var binary = new ConnectOptions().timeout(HANG_LIMIT).limits(new BrokerOptions().binary(true));
+        try (var first = MessageBroker.connect(url, "n", 3, binary);
                 var second = MessageBroker.connectExisting(url, "n")) {
             first.createTopic("t");
             first.publish("t", Bytes.asString(new byte[] {-1}));
             assertArrayEquals(new byte[] {-1}, Bytes.of(second.poll("t", "g").payload()));
         }
         options.ca(Path.of("missing"));
-        assertTrue(assertThrows(IllegalArgumentException.class, () -> EventBroker.connect(url, "n", 1, options))
+        assertTrue(assertThrows(IllegalArgumentException.class, () -> connect(1, options))
                 .getMessage()
                 .contains(" ca: "));
     }
@@ -169,9 +172,8 @@ class ClusterTest {
         assertEquals(List.of(), next.result().records());
         assertThrows(DamagedException.class, () -> consumer.next(List.of(), 1, HANG_LIMIT));
 
-        EventBroker.connect(url, "n", 1, options.limits(new BrokerOptions().maxPayload(5000)))
-                .close();
-        try (var adopting = EventBroker.connectExisting(url, "n")) {
+        connect(1, options.limits(new BrokerOptions().maxPayload(5000))).close();
+        try (var adopting = EventBroker.at(url + "/n", new ConnectOptions().create(false))) {
             String payload = "x".repeat(5000);
             adopting.create("t", 2);
             adopting.publishMany(
@@ -188,7 +190,7 @@ class ClusterTest {
     void batchesHaveTheLimitOfTheConnection(@TempDir Path folder) throws Exception {
         stopCluster(); // its broker has the default limit
         startEmpty(folder, "-1");
-        broker = EventBroker.connect(url, "n", 2, options.limits(new BrokerOptions().maxPayload(2000)));
+        broker = connect(2, options.limits(new BrokerOptions().maxPayload(2000)));
         broker.create("t", 1);
         var message = new EventBroker.Message(0, "a".repeat(2000));
         assertArrayEquals(new long[] {0, 1}, broker.publishMany("t", List.of(message, message)));
@@ -197,7 +199,7 @@ class ClusterTest {
     @Test
     @EnabledOnOs(value = OS.LINUX, disabledReason = "whileSilent needs SIGSTOP and /proc")
     void aServiceOutlastsAnOutage() throws Throwable {
-        try (var hasty = retrying(() -> EventBroker.connect(url, "n", 1, options.timeout(Duration.ofMillis(300))))) {
+        try (var hasty = retrying(() -> connect(1, options.timeout(Duration.ofMillis(300))))) {
             var held = new LinkedBlockingQueue<HeldRecord>();
             var silent = new CountDownLatch(1);
             retrying(() -> hasty.serve("t", "g", record -> {
@@ -223,11 +225,11 @@ class ClusterTest {
     @EnabledOnOs(value = OS.LINUX, disabledReason = "whileSilent needs SIGSTOP and /proc")
     void aSendWithAnIdWaitsForALateAnswer(boolean batch) throws Throwable {
         broker.create("u", 1);
-        try (var hasty = retrying(() -> EventBroker.connect(url, "n", 1, options.timeout(Duration.ofMillis(500))))) {
+        try (var hasty = retrying(() -> connect(1, options.timeout(Duration.ofMillis(500))))) {
             var records = List.of(new ProducerRecord("a").id("i"));
             var send = new FutureTask<>(() -> batch
-                    ? hasty.sendManyWithReceipts("u", records, HANG_LIMIT).getFirst()
-                    : hasty.sendWithReceipt("u", "a", new SendOptions().id("i"), HANG_LIMIT));
+                    ? hasty.sendMany("u", records, HANG_LIMIT).getFirst()
+                    : hasty.send("u", "a", new SendOptions().id("i"), HANG_LIMIT));
             whileSilent(() -> {
                 Thread.startVirtualThread(send);
                 assertThrows(TimeoutException.class, () -> send.get(1500, TimeUnit.MILLISECONDS));

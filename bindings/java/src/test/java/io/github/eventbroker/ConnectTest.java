@@ -13,7 +13,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** What connect does without a server. */
+/** What at and connect do without a server. */
 class ConnectTest {
     @AutoClose
     final Socket held = new Socket(); // refuses connections, because it does not listen
@@ -22,23 +22,22 @@ class ConnectTest {
 
     ConnectTest() throws IOException {
         held.bind(new InetSocketAddress("127.0.0.1", 0));
-        url = "127.0.0.1:" + held.getLocalPort();
+        url = "nats://127.0.0.1:" + held.getLocalPort();
     }
 
     /** The library validates the arguments before it connects. */
     @Test
     void theLibraryGetsTheArguments() {
-        assertRefuses("name: .*", () -> EventBroker.connect(url, "a b", 1));
-        assertRefuses("name: .*", () -> EventBroker.connectExisting(url, "a b"));
         assertRefuses("name: .*", () -> MessageBroker.connect(url, "a b", 1));
         assertRefuses("name: .*", () -> MessageBroker.connectExisting(url, "a b"));
 
-        assertRefuses("capacity_per_partition: -7 .*", () -> EventBroker.connect(url, "n", -7));
+        assertRefuses(
+                "capacity: -7 .*",
+                () -> EventBroker.at(url + "/n", new ConnectOptions().capacityPerPartition(-7)));
         assertRefuses("max_attempts: -7 .*", () -> MessageBroker.connect(url, "n", -7));
 
         var options = new ConnectOptions().lease(Duration.ofMillis(7));
-        assertRefuses("lease: .*", () -> EventBroker.connect(url, "n", 1, options));
-        assertRefuses("lease: .*", () -> EventBroker.connectExisting(url, "n", options));
+        assertRefuses("lease: .*", () -> EventBroker.at(url + "/n", options));
         assertRefuses("lease: .*", () -> MessageBroker.connect(url, "n", 1, options));
         assertRefuses("lease: .*", () -> MessageBroker.connectExisting(url, "n", options));
     }
@@ -46,13 +45,19 @@ class ConnectTest {
     @Test
     void onlyAtTakesTheCapacityAsAnOption() {
         var options = new ConnectOptions().capacityPerPartition(5);
-        assertRefuses("options: only EventBroker.at .*", () -> EventBroker.connect(url, "n", 1, options));
+        assertRefuses("options: only EventBroker.at .*", () -> MessageBroker.connect(url, "n", 1, options));
+    }
+
+    @Test
+    void onlyAtTakesTheOptionCreate() {
+        var options = new ConnectOptions().create(false);
+        assertRefuses("options: only EventBroker.at .*", () -> MessageBroker.connect(url, "n", 1, options));
+        assertRefuses("create: .*", () -> EventBroker.at("memory:", options));
     }
 
     @Test
     void anErrorHasItsCause() {
-        Throwable failure =
-                start(true, () -> EventBroker.connectExisting(url, "n")).failure();
+        Throwable failure = start(true, () -> EventBroker.at(url + "/n")).failure();
         assertEquals(
                 UnreachableException.Cause.NO_SERVER,
                 assertInstanceOf(UnreachableException.class, failure).cause());
@@ -60,6 +65,6 @@ class ConnectTest {
 
     @Test
     void aQueryIsRefused() {
-        assertThrows(IllegalArgumentException.class, () -> EventBroker.connectExisting(url + "?color=red", "n"));
+        assertThrows(IllegalArgumentException.class, () -> MessageBroker.connectExisting(url + "?color=red", "n"));
     }
 }

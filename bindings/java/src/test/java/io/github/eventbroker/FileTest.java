@@ -51,8 +51,7 @@ class FileTest {
         }
         refuses("address", () -> EventBroker.at((Path) null));
         refuses("address", () -> EventBroker.at(Path.of("")));
-        refuses("options", () -> EventBroker.at(path, (ConnectOptions) null));
-        refuses("options", () -> EventBroker.at(path, new ConnectOptions(), new ConnectOptions()));
+        refuses("options", () -> EventBroker.at(path, null));
     }
 
     @Test
@@ -71,18 +70,6 @@ class FileTest {
     }
 
     @Test
-    void anAddressWithoutATypeIsAString() {
-        refuses("address", () -> EventBroker.at(null));
-        refuses("address", () -> EventBroker.at(null, new ConnectOptions()));
-        EventBroker.at(setting("memory:")).close();
-    }
-
-    @SuppressWarnings("unchecked")
-    private static <T> T setting(Object value) {
-        return (T) value;
-    }
-
-    @Test
     void limitsThatAreNotSetNeedNotMatch() {
         var limits = new BrokerOptions().maxPayload(10);
         var withoutBinary = new ConnectOptions().limits(limits);
@@ -95,7 +82,7 @@ class FileTest {
 
     @Test
     void batchesHaveTheLimitOfTheFile() {
-        try (var broker = EventBroker.open(path)) {
+        try (var broker = EventBroker.at(path)) {
             broker.create("t", 1);
             var messages = List.of(new Message(0, "a".repeat(2000)), new Message(0, "b"));
             assertArrayEquals(new long[] {0, 1}, broker.publishMany("t", messages));
@@ -105,7 +92,6 @@ class FileTest {
     @Test
     void messagesStateTheRangeOfTheOption() {
         Duration negative = Duration.ofSeconds(-1);
-        assertRefuses("timeout: .* 1 ms through 24 hours", () -> new FileOptions().timeout(negative));
         assertRefuses("timeout: .* 1 ms through 24 hours", () -> new ConnectOptions().timeout(negative));
         assertRefuses("lease: .* 2 seconds through 1 hour", () -> new ConnectOptions().lease(negative));
         assertRefuses("retry_for: .* 1 ms through 3,650 days", () -> new ServeOptions().retryFor(negative));
@@ -114,13 +100,10 @@ class FileTest {
 
     @Test
     void zeroAndNullAreNotTheDefault() {
-        refuses("capacity_per_partition", () -> new FileOptions().capacityPerPartition(0));
         refuses("capacity_per_partition", () -> new ConnectOptions().capacityPerPartition(0));
         refuses("retry_for", () -> new ServeOptions().retryFor(Duration.ZERO));
-        refuses("timeout", () -> new FileOptions().timeout(Duration.ZERO));
-        refuses("path", () -> EventBroker.open(null));
-        refuses("options", () -> EventBroker.open(path, null));
-        try (var broker = EventBroker.open(path)) {
+        refuses("timeout", () -> new ConnectOptions().timeout(Duration.ZERO));
+        try (var broker = EventBroker.at(path)) {
             refuses("partition_count", () -> broker.create("t", 0, List.of("g")));
         }
     }
@@ -128,7 +111,7 @@ class FileTest {
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "an open file cannot be deleted")
     void aWaitEndsWithTheFileAndTheNextCallThrows() throws Exception {
-        try (var broker = EventBroker.open(path)) {
+        try (var broker = EventBroker.at(path)) {
             broker.create("t", 1);
             Consumer consumer = broker.topic("t").consumer("g", "m");
             consumer.join();
@@ -195,7 +178,7 @@ class FileTest {
 
     @Test
     void anInterruptedLoopTakesNoLaterRecord() throws Exception {
-        try (var broker = EventBroker.open(path)) {
+        try (var broker = EventBroker.at(path)) {
             broker.create("t", 1);
             var records = broker.consume("t", "g").iterator();
             var loop = Threads.start(false, records::hasNext).looping();
@@ -209,17 +192,15 @@ class FileTest {
     }
 
     @Test
-    void openAndAtWarnOfUndoneCalls() throws Exception {
-        try (var broker = EventBroker.open(path);
+    void atWarnsOfUndoneCalls() throws Exception {
+        try (var broker = EventBroker.at(path);
                 var warnings = new Warnings()) {
             broker.create("t", 1);
             broker.send("t", "the last call");
             String torn = Files.readString(path, ISO_8859_1).replace("the last call", "The last call");
-            EventBroker.open(Files.writeString(copy, torn, ISO_8859_1)).close();
-            assertEquals(1, warnings.with("incomplete").size());
-            EventBroker.at(Files.writeString(path.resolveSibling("other"), torn, ISO_8859_1))
-                    .close();
-            assertEquals(2, warnings.with("incomplete").size());
+            try (var _ = EventBroker.at(Files.writeString(copy, torn, ISO_8859_1))) {
+                assertEquals(1, warnings.with("incomplete").size());
+            }
         }
     }
 }

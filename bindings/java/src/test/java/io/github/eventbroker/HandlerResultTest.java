@@ -134,7 +134,7 @@ class HandlerResultTest {
                         String.class,
                         new byte[] {-1},
                         new long[] {0},
-                        new EventBroker.Position(0, 0),
+                        new Receipt(0, 0, false),
                         Optional.empty(),
                         List.of(),
                         Map.of("paid", false),
@@ -259,6 +259,13 @@ class HandlerResultTest {
         consume().forEach(record -> !record.ack());
         broker.publish("t", 0, "c");
         consume().batches(2).forEach(batch -> !batch.getFirst().ack());
+        broker.publish("t", 0, "d");
+        try (var service = broker.serveBatches("t", "g", once, batch -> {
+            batch.ack();
+            return false;
+        })) {
+            service.waitIdle(HANG_LIMIT);
+        }
         assertAcknowledged();
     }
 

@@ -31,7 +31,7 @@ class HistoryTest {
         Instant time = Instant.parse("2020-01-01T00:00:00.0019Z");
         broker.send("t", "a", new SendOptions().time(time.minusMillis(1)));
         broker.send("t", "b", new SendOptions().time(time));
-        assertTrue(broker.createGroupAt("t", "g", time));
+        assertTrue(broker.createGroup("t", "g", time));
         assertEquals(1, broker.inspect("t").groups().getFirst().lag());
         assertEquals(
                 EventBroker.Order.PARTITION,
@@ -47,7 +47,7 @@ class HistoryTest {
 
     @Test
     void aStartThatOverflowsMillisecondsIsInvalid() {
-        var thrown = assertThrows(IllegalArgumentException.class, () -> broker.createGroupAt("t", "g", Instant.MAX));
+        var thrown = assertThrows(IllegalArgumentException.class, () -> broker.createGroup("t", "g", Instant.MAX));
         assertTrue(thrown.getMessage().startsWith("invalid argument: start: "), thrown.getMessage());
     }
 }

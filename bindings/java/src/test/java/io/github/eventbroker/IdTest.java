@@ -4,9 +4,7 @@ import static io.github.eventbroker.Threads.HANG_LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.eventbroker.EventBroker.Position;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -29,22 +27,20 @@ class IdTest {
         Topic topic = broker.topic("t");
         var options = new SendOptions().id("i");
         var batch = List.of(new ProducerRecord("b").id("i"));
-        assertEquals(new Receipt(0, 0, false), broker.sendWithReceipt("t", "a", new SendOptions()));
-        var first = new Position(0, 1);
-        assertEquals(first, broker.send("t", "b", options));
-        assertEquals(first, topic.send("b", options));
-        assertEquals(first, topic.send("b", options, HANG_LIMIT));
-        assertEquals(List.of(first), topic.sendMany(batch));
+        assertEquals(new Receipt(0, 0, false), broker.send("t", "a"));
+        assertEquals(new Receipt(0, 1, false), broker.send("t", "b", options));
         var duplicate = new Receipt(0, 1, true);
-        assertEquals(duplicate, topic.sendWithReceipt("b", options));
-        assertEquals(List.of(duplicate), topic.sendManyWithReceipts(batch));
-        assertEquals(List.of(duplicate), broker.sendManyWithReceipts("t", batch));
-        assertEquals(List.of(new Receipt(0, 2, false)), topic.sendManyWithReceipts(List.of(new ProducerRecord("c"))));
-        assertEquals(new Position(0, 3), topic.send("b")); // it has no id
+        assertEquals(duplicate, topic.send("b", options));
+        assertEquals(duplicate, topic.send("b", options, HANG_LIMIT));
+        assertEquals(duplicate, broker.sendBytes("t", new byte[] {'b'}, options));
+        assertEquals(List.of(duplicate), topic.sendMany(batch));
+        assertEquals(List.of(duplicate), broker.sendMany("t", batch));
+        assertEquals(List.of(new Receipt(0, 2, false)), topic.sendMany(List.of(new ProducerRecord("c"))));
+        assertEquals(new Receipt(0, 3, false), topic.send("b")); // it has no id
     }
 
     @Test
-    void anIdWaitsForRoomWithoutAReceipt() throws Exception {
+    void anIdWaitsForRoom() throws Exception {
         try (var small = EventBroker.at("memory:", new ConnectOptions().capacityPerPartition(1))) {
             small.create("t", List.of("g"));
             small.send("t", "a");
@@ -54,8 +50,8 @@ class IdTest {
             var many = Threads.start(false, () -> small.sendMany("t", batch, HANG_LIMIT));
             many.parked();
             small.serve("t", "g", _ -> {});
-            assertEquals(new Position(0, 1), one.result());
-            assertEquals(List.of(new Position(0, 2)), many.result());
+            assertEquals(new Receipt(0, 1, false), one.result());
+            assertEquals(List.of(new Receipt(0, 2, false)), many.result());
         }
     }
 
@@ -68,16 +64,11 @@ class IdTest {
     }
 
     @Test
-    void theIdLeavesTheComponentsOfAttributesAsTheyAre() {
+    void theIdIsAComponentOfAttributes() {
         broker.send("t", "a", new SendOptions().id("i").time(Instant.EPOCH).header("n", "v"));
         Attributes got = attributesAt(0);
-        var withoutId = new Attributes(Instant.EPOCH, null, List.of(new Attributes.Header("n", "v")));
-        assertEquals(withoutId, got);
-        assertEquals(got, withoutId);
-        assertEquals(withoutId.hashCode(), got.hashCode());
+        assertEquals(new Attributes(Instant.EPOCH, null, List.of(new Attributes.Header("n", "v")), "i"), got);
         assertThrows(UnsupportedOperationException.class, got.headers()::clear);
-        assertEquals("i", new Attributes(got.time(), "k", got.headers()).id());
-        assertTrue(got.toString().endsWith("value=v]], id=i]"), got.toString());
     }
 
     @Test

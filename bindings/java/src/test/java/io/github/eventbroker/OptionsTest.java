@@ -59,6 +59,7 @@ class OptionsTest {
         }
     }
 
+    /** The library takes 0 for its default. */
     @Test
     void atDefaults() {
         Call.run(
@@ -71,57 +72,14 @@ class OptionsTest {
     }
 
     @Test
-    void file() {
-        var options = new FileOptions()
-                .capacityPerPartition(7)
-                .maxPayload(5000)
-                .binary(true)
-                .kafkaLimits(false)
-                .maxBytes(1L << 40)
-                .timeout(Duration.ofSeconds(3));
-        for (boolean sync : new boolean[] {false, true}) {
-            Call.run(
-                    0,
-                    c -> new Struct(options.sync(sync).write(c))
-                            .has("capacity_per_partition", 7)
-                            .has("max_payload", 5000)
-                            .has("binary", Abi.ON)
-                            .has("kafka_limits", Abi.OFF)
-                            .has("max_bytes", 1L << 40)
-                            .has("no_create", 0)
-                            .has("sync", sync ? 1 : Abi.SYNC_SENDS)
-                            .has("timeout", 3000));
-        }
-    }
-
-    @Test
     void syncOff() {
         var pubSub = new PubSubOptions().syncSends(false);
         Call.run(0, c -> new Struct(pubSub.write(c)).skip(8).has("sync", Abi.OFF));
-        var options = new FileOptions().syncSends(false);
-        Call.run(0, c -> new Struct(options.write(c)).skip(6).has("sync", Abi.OFF));
-        Call.run(0, c -> new Struct(options.sync(true).write(c)).skip(6).has("sync", 1));
     }
 
     @Test
     void noPrefetchByDefault() {
         Call.run(0, c -> new Struct(new ServeOptions().write(c, 0)).skip(10).has("prefetch", 0));
-    }
-
-    /** The library takes 0 for its default. */
-    @Test
-    void fileDefaults() {
-        Call.run(
-                0,
-                c -> new Struct(new FileOptions().write(c))
-                        .has("capacity_per_partition", 0)
-                        .has("max_payload", 0)
-                        .has("binary", 0)
-                        .has("kafka_limits", 0)
-                        .has("max_bytes", 0)
-                        .has("no_create", 0)
-                        .has("sync", Abi.SYNC_SENDS)
-                        .has("timeout", 0));
     }
 
     @Test

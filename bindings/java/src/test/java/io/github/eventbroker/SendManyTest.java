@@ -8,12 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.eventbroker.EventBroker.Position;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -46,7 +46,7 @@ class SendManyTest {
         var task = start(virtual, () -> broker.topic("t").sendMany(BATCH, HANG_LIMIT))
                 .parked();
         makeRoom();
-        assertEquals(List.of(new Position(0, 1), new Position(0, 2)), task.result());
+        assertEquals(List.of(new Receipt(0, 1, false), new Receipt(0, 2, false)), task.result());
     }
 
     @ParameterizedTest
@@ -66,7 +66,7 @@ class SendManyTest {
         Topic topic = broker.topic("t");
         assertThrows(FullException.class, () -> topic.sendMany(BATCH));
         makeRoom();
-        assertEquals(List.of(new Position(0, 1), new Position(0, 2)), topic.sendMany(BATCH));
+        assertEquals(List.of(new Receipt(0, 1, false), new Receipt(0, 2, false)), topic.sendMany(BATCH));
         assertEquals("a", broker.poll("t", "g", "m", 1).getFirst().payload());
     }
 
@@ -92,12 +92,34 @@ class SendManyTest {
         assertRefused("payload of record 1: is null", ProducerRecord.ofBytes(null));
         assertRefused("key of record 1: has half of a surrogate", new ProducerRecord("x").key("\ud83d"));
         assertRefused("a header's value of record 1: is null", new ProducerRecord("x").header("n", null));
-        assertRefused("partition of record 1: -1 is negative", new ProducerRecord("x").partition(-1));
+        assertRefused("partition of record 1: -1 is outside ", new ProducerRecord("x").partition(-1));
         assertRefused("time of record 1: ", new ProducerRecord("x").time(Instant.MAX));
         assertRefused("id of record 1: has half of a surrogate", new ProducerRecord("x").id("\ud83d"));
         assertRefused("delay of record 1: ", new ProducerRecord("x").delay(Duration.ofNanos(-1)));
         assertRefused("not_before of record 1: ", new ProducerRecord("x").notBefore(Instant.MAX));
         assertRefused("latest of record 1: ", new ProducerRecord("x").latest(true));
+    }
+
+    @Test
+    void aBatchMayNeedSeveralBlocksOfMemory() {
+        var payloads = IntStream.range(0, 500)
+                .mapToObj(n -> "é".repeat(n == 250 ? 50_000 : n))
+                .toList();
+        try (var large = EventBroker.at("memory:")) {
+            large.create("t");
+            large.sendMany(
+                    "t",
+                    payloads.stream()
+                            .map(text -> new ProducerRecord(text).header("h", text))
+                            .toList());
+            var records = large.peek("t", "", 0, 0, 1000);
+            assertEquals(payloads, records.stream().map(ConsumerRecord::payload).toList());
+            assertEquals(
+                    payloads,
+                    records.stream()
+                            .map(record -> record.attributes().header("h"))
+                            .toList());
+        }
     }
 
     @Test

@@ -13,13 +13,15 @@ class StoredTopicTest {
     @Test
     void createLogsOtherPartitions(@TempDir Path folder) {
         try (var warnings = new Warnings();
-                var broker = EventBroker.open(folder.resolve("broker"))) {
+                var broker = EventBroker.at(folder.resolve("broker"))) {
             broker.create("t", 2);
             assertFalse(broker.create("t", 12));
             assertFalse(broker.create("t", 12));
+            LogThread.flush();
             assertEquals(1, warnings.with("topic=t partitions=2 wanted=12 ").size());
             broker.create("u");
             assertFalse(broker.create("u", 12, List.of("g")));
+            LogThread.flush();
             assertEquals(1, warnings.with("topic=u partitions=1 wanted=12 ").size());
         }
     }
@@ -30,6 +32,7 @@ class StoredTopicTest {
                 var broker = new PubSub(new PubSubOptions().path(folder.resolve("pubsub")))) {
             broker.createTopic("t", 5);
             assertFalse(broker.createTopic("t", 9));
+            LogThread.flush();
             assertEquals(1, warnings.with("topic=t retain=5 wanted=9 ").size());
         }
     }

@@ -76,13 +76,11 @@ class TimeoutTest {
         var options = new SendOptions();
         Topic topic = broker.topic("full");
         assertWaits(FullException.class, () -> topic.send("b", options, TIMEOUT));
-        assertWaits(FullException.class, () -> topic.sendWithReceipt("b", options, TIMEOUT));
         assertWaits(FullException.class, () -> broker.sendBytes("full", new byte[1], options, TIMEOUT));
         assertWaits(FullException.class, () -> topic.sendBytes(new byte[1], options, TIMEOUT));
         var records = List.of(new ProducerRecord("b"));
         assertWaits(FullException.class, () -> topic.sendMany(records, TIMEOUT));
-        assertWaits(FullException.class, () -> topic.sendManyWithReceipts(records, TIMEOUT));
-        try (var file = EventBroker.open(folder.resolve("broker"), new FileOptions().capacityPerPartition(1))) {
+        try (var file = EventBroker.at(folder.resolve("broker"), new ConnectOptions().capacityPerPartition(1))) {
             fill(file);
             assertWaits(FullException.class, () -> file.send("full", "b", options, TIMEOUT));
         }

@@ -12,7 +12,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.eventbroker.Consumer.Outcome;
 import io.github.eventbroker.Consumer.Rebalance;
 import io.github.eventbroker.Consumer.Settlement;
-import io.github.eventbroker.EventBroker.Position;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,22 +72,22 @@ class WaitTest {
     @ParameterizedTest
     @CsvSource({"false, false", "false, true", "true, false", "true, true"})
     void anInterruptedSendThrowsOnlyIfNothingIsPublished(boolean virtual, boolean batch) throws Exception {
-        Callable<Position> send = batch
+        Callable<Receipt> send = batch
                 ? () -> broker.sendMany("full", List.of(new ProducerRecord("b")), HANG_LIMIT)
                         .getFirst()
                 : () -> broker.send("full", "b", new SendOptions(), HANG_LIMIT);
         for (int offset = 1; offset <= 30; offset++) {
             var bothDone = new CompletableFuture<Void>();
             var task = start(virtual, () -> {
-                Position position;
+                Receipt receipt;
                 try {
-                    position = send.call();
+                    receipt = send.call();
                 } catch (InterruptedException _) {
-                    position = null;
+                    receipt = null;
                 }
                 bothDone.join();
-                assertEquals(position != null, Thread.interrupted(), "only the exception may clear the interrupt");
-                return position;
+                assertEquals(receipt != null, Thread.interrupted(), "only the exception may clear the interrupt");
+                return receipt;
             });
             task.parked();
             if (offset % 2 == 0) {
@@ -102,7 +101,7 @@ class WaitTest {
             if (task.result() == null) {
                 assertEquals(offset, broker.publish("full", 0, "c"), "the call has thrown, so its room must be free");
             } else {
-                assertEquals(new Position(0, offset), task.result());
+                assertEquals(new Receipt(0, offset, false), task.result());
             }
             assertEquals(offset + 1, broker.inspect("full").sent());
         }
@@ -182,7 +181,7 @@ class WaitTest {
             }));
         }
         for (int i = 0; i < each * tasks.size(); i++) {
-            assertEquals(new Position(0, i), broker.send("empty", "a", new SendOptions(), HANG_LIMIT));
+            assertEquals(new Receipt(0, i, false), broker.send("empty", "a", new SendOptions(), HANG_LIMIT));
         }
         for (var task : tasks) {
             task.result();

@@ -99,7 +99,7 @@ class WindowsTest {
 
     @Test
     void aPathKeepsItsLetters() {
-        try (var broker = EventBroker.open(folder.resolve("file"))) {
+        try (var broker = EventBroker.at(folder.resolve("file"))) {
             broker.backup(folder.resolve("backup"));
         }
         assertTrue(Files.exists(folder.resolve("file")));

@@ -92,7 +92,7 @@ class WorkerLogTest {
             try (var records = broker.consume("t", "batch", new ConsumeOptions().timeout(Duration.ZERO))) {
                 records.batches(1).forEach(passedOn::add);
             }
-            passedOn.getFirst().retry();
+            passedOn.getFirst().retryBecause("late");
             var late = warnings.with("settled too late: topic=t group=batch");
             assertEquals(1, late.size());
         }
@@ -108,8 +108,8 @@ class WorkerLogTest {
             try (var records = broker.consume("t", "late", new ConsumeOptions().timeout(Duration.ZERO))) {
                 records.forEach(passedOn::add);
             }
-            assertFalse(passedOn.getFirst().retry());
-            assertFalse(passedOn.getFirst().reject());
+            assertFalse(passedOn.getFirst().retryBecause("late"));
+            assertFalse(passedOn.getFirst().rejectBecause("late"));
             assertEquals(
                     1, warnings.with("settled too late: topic=t group=late").size());
         }

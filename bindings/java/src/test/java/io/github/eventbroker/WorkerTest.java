@@ -93,7 +93,7 @@ class WorkerTest {
                 new ConsumeOptions().maxAttempts(0).backoff(Duration.ZERO).timeout(Duration.ZERO))) {
             var loop = records.iterator();
             for (int i = 0; i < 4; i++) {
-                assertTrue(loop.next().retry());
+                assertTrue(loop.next().retryBecause("down"));
             }
         }
         assertRemaining("a5", "b1");
@@ -110,20 +110,31 @@ class WorkerTest {
 
     @Test
     void aRecordIsSettledOnlyOnce() {
+        Predicate<HeldRecord> retry = record -> record.retryBecause("down");
         List<Predicate<HeldRecord>> steps =
-                List.of(HeldRecord::release, HeldRecord::retry, HeldRecord::retry, HeldRecord::reject);
+                List.of(HeldRecord::release, retry, retry, record -> record.rejectBecause("bad"));
         try (var records = broker.consume("t", "g", new ConsumeOptions().maxAttempts(2))) {
             var loop = records.iterator();
             for (var step : steps) {
                 HeldRecord record = loop.next();
                 see(record);
                 assertEquals(
-                        List.of(false, true, true, false),
+                        List.of(false, true, false, false),
                         List.of(record.revoked(), step.test(record), record.revoked(), record.ack()));
             }
         }
         assertEquals(List.of("a1", "a1", "a2", "b1"), List.copyOf(seen));
-        assertEquals(2, broker.deadLetters("t", "g").size());
+        assertEquals(2, broker.failures("t", "g").size());
+    }
+
+    @Test
+    void aSettledRecordIsNotRevokedAfterItsLoop() {
+        HeldRecord record;
+        try (var records = broker.consume("t", "g")) {
+            record = records.iterator().next();
+            assertTrue(record.ack());
+        }
+        assertFalse(record.revoked());
     }
 
     @ParameterizedTest
@@ -219,7 +230,7 @@ class WorkerTest {
                         .getCause());
         service.drain(HANG_LIMIT);
         assertEquals(List.of("a1", "a2", "a3"), List.copyOf(seen));
-        assertEquals("a", broker.deadLetters("t", "g").getFirst().payload());
+        assertEquals("a", broker.failures("t", "g").getFirst().record().payload());
         assertRemaining();
     }
 
@@ -242,7 +253,7 @@ class WorkerTest {
     void overdueHandlersAreInterruptedAndTheirThreadsFreed() throws Exception {
         var interrupted = new LinkedBlockingQueue<WeakReference<Thread>>();
         var options = new ServeOptions()
-                .handlerTimeout(Duration.ofNanos(1))
+                .handlerTimeout(Duration.ofMillis(1))
                 .maxAttempts(50)
                 .backoff(Duration.ZERO);
         try (Service service = broker.serve("t", "g", options, _ -> {
@@ -322,7 +333,7 @@ class WorkerTest {
             };
         });
         service.drain();
-        assertEquals(2, broker.deadLetters("t", "g").size());
+        assertEquals(2, broker.failures("t", "g").size());
     }
 
     @ParameterizedTest

@@ -9,37 +9,31 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.lang.ref.Reference;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
-import java.util.Set;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a broker logs outside any call: warnings about its file, and about closing. */
-class BrokerLogTest {
+class LogThreadTest {
     private static final String DAMAGE = "a damaged block holds up a partition: error=";
 
     /** Writes a file whose only record is damaged, and returns it as an open broker that has found the damage. */
     private static EventBroker meetDamage(Path path) throws Exception {
-        try (var broker = EventBroker.open(path)) {
+        try (var broker = EventBroker.at(path)) {
             broker.create("t", 1);
             broker.send("t", "intact");
         }
         Files.writeString(path, Files.readString(path, ISO_8859_1).replace("intact", "broken"), ISO_8859_1);
-        var broker = EventBroker.open(path);
+        var broker = EventBroker.at(path);
         broker.join("t", "g", "m");
         assertThrows(DamagedException.class, () -> broker.poll("t", "g", "m", 1));
         return broker;
-    }
-
-    private static Set<Thread> logThreads() {
-        var threads = new HashSet<>(Thread.getAllStackTraces().keySet());
-        threads.removeIf(thread -> !thread.getName().equals("eventbroker-log"));
-        return threads;
     }
 
     @Test
@@ -55,19 +49,13 @@ class BrokerLogTest {
     }
 
     @Test
-    void closeReturnsAfterItsEntryAndTheThread(@TempDir Path folder) throws Exception {
-        Set<Thread> before = logThreads();
+    void closeReturnsAfterItsEntryDespiteAnInterrupt(@TempDir Path folder) throws Exception {
         try (var warnings = new Warnings()) {
             var broker = meetDamage(folder.resolve("closed-at-once"));
-            Set<Thread> started = logThreads();
-            started.removeAll(before);
-            ThreadGroup group = started.iterator().next().getThreadGroup();
-            assertFalse(Thread.currentThread().getThreadGroup().parentOf(group), "Thread.activeCount would count it");
             Thread.currentThread().interrupt();
             broker.close();
             assertTrue(Thread.interrupted());
-            assertEquals(1, warnings.with("closed-at-once").size());
-            assertFalse(started.iterator().next().isAlive());
+            assertEquals(1, warnings.with(DAMAGE).size());
         }
     }
 
@@ -99,8 +87,8 @@ class BrokerLogTest {
             broker.create("t", 1);
             broker.failures("t", "held");
             hasEntry.acquire();
-            Thread closer = Thread.ofPlatform().start(broker::close);
-            Threads.eventually(() -> closer.getState() == Thread.State.TIMED_WAITING || !closer.isAlive());
+            Thread closer = Thread.ofVirtual().start(broker::close); // it parks only if an entry is not logged
+            Threads.eventually(() -> closer.getState() == Thread.State.WAITING || !closer.isAlive());
             boolean waits = closer.isAlive();
             mayLog.release();
             closer.join();
@@ -111,32 +99,42 @@ class BrokerLogTest {
     }
 
     @Test
-    void aFlushDuringTheEndLetsTheThreadEnd() throws Exception {
-        var reader = new CompletableFuture<Thread>();
-        var mayLog = new Semaphore(0);
-        Logger logger = Logger.getLogger("io.github.eventbroker");
-        logger.setFilter(entry -> {
-            if (entry.getMessage().contains("group=ending")) {
-                reader.complete(Thread.currentThread());
-                mayLog.acquireUninterruptibly();
-            }
-            return false;
-        });
-        try (var broker = new EventBroker(1)) {
+    void theThreadGoesOnIfAnotherClassLoaderEndsTheQueue() throws Exception {
+        try (var warnings = new Warnings();
+                var broker = new EventBroker(1)) {
             broker.create("t", 1);
-            broker.failures("t", "ending");
-            Thread held = reader.get();
-            Thread ender = Thread.ofPlatform().start(ProcessLog::end);
-            Threads.eventually(() -> ender.getState() == Thread.State.TIMED_WAITING || !ender.isAlive());
-            Thread flusher = Thread.ofPlatform().start(ProcessLog::flush);
-            Threads.eventually(() -> flusher.getState() != Thread.State.RUNNABLE);
-            mayLog.release();
-            ender.join();
-            flusher.join();
-            assertTrue(held.join(Threads.HANG_LIMIT));
-        } finally {
-            logger.setFilter(null);
+            Call.run(0, c -> c.nextLog(0, 0));
+            var groups = new AtomicInteger();
+            Threads.eventually(
+                    () -> { // the first entries may go to standard error
+                        broker.failures("t", "later" + groups.incrementAndGet());
+                        LogThread.flush();
+                        return !warnings.with("group=later").isEmpty();
+                    });
         }
+    }
+
+    /** A program that prints what it sees of the thread. The JVM of the tests has other brokers. */
+    public static final class Watcher {
+        public static void main(String[] arguments) throws Exception {
+            var logged = new CompletableFuture<Thread>();
+            Logger logger = Logger.getLogger("io.github.eventbroker");
+            logger.setFilter(_ -> !logged.complete(Thread.currentThread()));
+            assertThrows(IllegalArgumentException.class, () -> EventBroker.at("$BROKER")); // must leave no user
+            try (var broker = new EventBroker(1)) {
+                broker.create("t", 1);
+                broker.failures("t", "misspelled");
+                ThreadGroup group = logged.get().getThreadGroup();
+                assertFalse(Thread.currentThread().getThreadGroup().parentOf(group), "activeCount would count it");
+            }
+            System.out.println("ended: " + logged.get().join(Duration.ofMinutes(1)));
+            Reference.reachabilityFence(logger);
+        }
+    }
+
+    @Test
+    void theThreadEndsWithTheLastBroker(@TempDir Path folder) throws Exception {
+        LibraryTest.assertContains("ended: true", LibraryTest.runChild(Watcher.class, "", folder));
     }
 
     /** A program that ends while its logger has an entry. The logger drops it, as one does that is closed. */
@@ -159,7 +157,7 @@ class BrokerLogTest {
     @Test
     void theExitLosesNoEntry(@TempDir Path folder) throws Exception {
         String option = "-Dbroker=" + folder.resolve("broker");
-        String output = LibraryTest.outputOf(LibraryTest.startChild(BrokerLogTest.class, "", folder, option));
+        String output = LibraryTest.outputOf(LibraryTest.startChild(LogThreadTest.class, "", folder, option));
         assertEquals(1, output.lines().filter(line -> line.contains(DAMAGE)).count(), output);
     }
 }
