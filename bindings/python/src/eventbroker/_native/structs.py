@@ -14,8 +14,29 @@ from . import constants
 # offset, partition, payload_len
 EVENT_RECORD_LAYOUT = Struct("<qii")
 
+# offset, attempts, payload_len
+MESSAGE_HEADER_LAYOUT = Struct("<qii")
+
+# token, cookie, offset, attempt, start_worker, topic_len, payload_len
+PUBSUB_DELIVERY_LAYOUT = Struct("<QQqqqqq")
+
 # partition, offset, duplicate
 EVENT_RECEIPT_LAYOUT = Struct("<qqq")
+
+# offset, delivery, partition, attempt, payload_len, attributes_len
+EVENT_CONSUMER_RECORD_LAYOUT = Struct("<qqiiii")
+
+# offset, delivery, partition, attempt, payload_len, attributes_len, due_ms, sequence
+EVENT_DELAYED_RECORD_LAYOUT = Struct("<qqiiiiqq")
+
+# offset, delivery, partition, attempt, payload_len, attributes_len, time_ms, reason_len, member_len
+EVENT_FAILURE_LAYOUT = Struct("<qqiiiiqii")
+
+# offset, attempts, lost, reason_len
+PUBSUB_SUBSCRIPTION_STATUS_LAYOUT = Struct("<qqqq")
+
+# offset, attempts, payload_len, error_len
+PUBSUB_DEAD_LETTER_LAYOUT = Struct("<qqii")
 
 # partition, payload_len
 EVENT_MESSAGE_LAYOUT = Struct("<qq")
@@ -25,27 +46,6 @@ EVENT_POSITION_LAYOUT = Struct("<qq")
 
 # partition, delivery, outcome, rest_ms, result
 EVENT_SETTLEMENT_LAYOUT = Struct("<qqqqq")
-
-# offset, delivery, partition, attempt, payload_len, attributes_len
-EVENT_CONSUMER_RECORD_LAYOUT = Struct("<qqiiii")
-
-# offset, delivery, partition, attempt, payload_len, attributes_len, time_ms, reason_len, member_len
-EVENT_FAILURE_LAYOUT = Struct("<qqiiiiqii")
-
-# offset, delivery, partition, attempt, payload_len, attributes_len, due_ms, sequence
-EVENT_DELAYED_RECORD_LAYOUT = Struct("<qqiiiiqq")
-
-# offset, attempts, payload_len
-MESSAGE_HEADER_LAYOUT = Struct("<qii")
-
-# token, cookie, offset, attempt, start_worker, topic_len, payload_len
-PUBSUB_DELIVERY_LAYOUT = Struct("<QQqqqqq")
-
-# offset, attempts, payload_len, error_len
-PUBSUB_DEAD_LETTER_LAYOUT = Struct("<qqii")
-
-# offset, attempts, lost, reason_len
-PUBSUB_SUBSCRIPTION_STATUS_LAYOUT = Struct("<qqqq")
 
 
 class EventOptions(Structure):
@@ -57,6 +57,49 @@ class EventOptions(Structure):
         ("binary", c_int64),
         ("kafka_limits", c_int64),
         ("max_bytes", c_int64),
+    )
+
+
+class MessageOptions(Structure):
+    """struct eb_message_options."""
+
+    _fields_ = (
+        ("size", c_int64),
+        ("max_payload", c_int64),
+        ("binary", c_int64),
+        ("kafka_limits", c_int64),
+        ("max_bytes", c_int64),
+    )
+
+
+class PubsubOptions(Structure):
+    """struct eb_pubsub_options."""
+
+    _fields_ = (
+        ("size", c_int64),
+        ("dispatcher", c_int64),
+        ("workers", c_int64),
+        ("handler_timeout", c_int64),
+        ("max_attempts", c_int64),
+        ("block_timeout", c_int64),
+        ("max_payload", c_int64),
+        ("path", c_char_p),
+        ("path_len", c_int64),
+        ("sync", c_int64),
+        ("binary", c_int64),
+        ("kafka_limits", c_int64),
+    )
+
+
+class PubsubSubscription(Structure):
+    """struct eb_pubsub_subscription."""
+
+    _fields_ = (
+        ("size", c_int64),
+        ("group", c_char_p),
+        ("group_len", c_int64),
+        ("policy", c_int64),
+        ("filtered", c_int64),
     )
 
 
@@ -84,48 +127,12 @@ class AtOptions(Structure):
     )
 
 
-class ConnectOptions(Structure):
-    """struct eb_connect_options."""
-
-    _fields_ = (
-        ("size", c_int64),
-        ("max_payload", c_int64),
-        ("binary", c_int64),
-        ("kafka_limits", c_int64),
-        ("timeout", c_int64),
-        ("lease", c_int64),
-        ("credentials", c_char_p),
-        ("credentials_len", c_int64),
-        ("ca", c_char_p),
-        ("ca_len", c_int64),
-        ("certificate", c_char_p),
-        ("certificate_len", c_int64),
-        ("key", c_char_p),
-        ("key_len", c_int64),
-        ("max_bytes", c_int64),
-    )
-
-
 class String(Structure):
     """struct eb_string."""
 
     _fields_ = (
         ("text", c_char_p),
         ("len", c_int64),
-    )
-
-
-class EventRules(Structure):
-    """struct eb_event_rules."""
-
-    _fields_ = (
-        ("size", c_int64),
-        ("max_attempts", c_int64),
-        ("backoff_ms", c_int64),
-        ("max_backoff_ms", c_int64),
-        ("jitter", c_int64),
-        ("hand_over_ms", c_int64),
-        ("order", c_int64),
     )
 
 
@@ -201,44 +208,37 @@ class EventServiceOptions(Structure):
     )
 
 
-class MessageOptions(Structure):
-    """struct eb_message_options."""
+class ConnectOptions(Structure):
+    """struct eb_connect_options."""
 
     _fields_ = (
         ("size", c_int64),
         ("max_payload", c_int64),
         ("binary", c_int64),
         ("kafka_limits", c_int64),
+        ("timeout", c_int64),
+        ("lease", c_int64),
+        ("credentials", c_char_p),
+        ("credentials_len", c_int64),
+        ("ca", c_char_p),
+        ("ca_len", c_int64),
+        ("certificate", c_char_p),
+        ("certificate_len", c_int64),
+        ("key", c_char_p),
+        ("key_len", c_int64),
         ("max_bytes", c_int64),
     )
 
 
-class PubsubOptions(Structure):
-    """struct eb_pubsub_options."""
+class EventRules(Structure):
+    """struct eb_event_rules."""
 
     _fields_ = (
         ("size", c_int64),
-        ("dispatcher", c_int64),
-        ("workers", c_int64),
-        ("handler_timeout", c_int64),
         ("max_attempts", c_int64),
-        ("block_timeout", c_int64),
-        ("max_payload", c_int64),
-        ("path", c_char_p),
-        ("path_len", c_int64),
-        ("sync", c_int64),
-        ("binary", c_int64),
-        ("kafka_limits", c_int64),
-    )
-
-
-class PubsubSubscription(Structure):
-    """struct eb_pubsub_subscription."""
-
-    _fields_ = (
-        ("size", c_int64),
-        ("group", c_char_p),
-        ("group_len", c_int64),
-        ("policy", c_int64),
-        ("filtered", c_int64),
+        ("backoff_ms", c_int64),
+        ("max_backoff_ms", c_int64),
+        ("jitter", c_int64),
+        ("hand_over_ms", c_int64),
+        ("order", c_int64),
     )
