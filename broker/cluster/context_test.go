@@ -75,7 +75,7 @@ func TestContext_EndsAMoveInAnOutage(t *testing.T) {
 		meter := func(int64) error { return nil }
 		discard := func() (io.Writer, error) { return io.Discard, nil }
 		require.NoError(t, WithMove(t.Context(), c, 0, func(m *Move) error {
-			a, _, err := m.Export(t.Context(), meter)
+			a, err := download(t.Context(), m, meter)
 			require.NoError(t, err)
 			c.cut.Store(true)
 			checkEnds(t, map[string]func(context.Context) error{

@@ -27,9 +27,22 @@ func (w *world) move(c *fakeTransport, use func(*Move) error) error {
 	return WithMove(w.t.Context(), c, time.Hour, use)
 }
 
+// download returns the brokers at one instant.
+func download(ctx context.Context, m *Move, read remote.Meter) (*archive.Archive, error) {
+	var data bytes.Buffer
+	_, err := m.Download(ctx, func() (io.Writer, error) {
+		data.Reset()
+		return read.Writer(&data), nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	return archive.Read(&data, codec.Latest)
+}
+
 func (w *world) export() (a *archive.Archive) {
 	require.NoError(w.t, w.move(&fakeTransport{world: w}, func(m *Move) (err error) {
-		a, _, err = m.Export(w.t.Context(), unmetered)
+		a, err = download(w.t.Context(), m, unmetered)
 		return err
 	}))
 	return a

@@ -56,7 +56,7 @@ func once(do func()) remote.Meter {
 
 func countByBackup(w *world, midway func()) (records int64, err error) {
 	err = w.move(&fakeTransport{world: w}, func(m *Move) error {
-		a, _, err := m.Export(w.t.Context(), once(midway))
+		a, err := download(w.t.Context(), m, once(midway))
 		if err == nil {
 			records = must(a.Check(archive.Event)).Records
 		}

@@ -353,14 +353,3 @@ func TestConvert_Sparse(t *testing.T) {
 	_, err := disk.Open(path, disk.Options{})
 	require.ErrorIs(t, err, broker.ErrDamaged)
 }
-
-// A program that copies its own journal to a file may mark the dead letters instead of the progress.
-func TestSave_MarkedLetters(t *testing.T) {
-	j := open(t, newPath(t), disk.Options{})
-	require.NoError(t, j.CreateTopic("t", engine.TopicOptions{}))
-	//nolint:staticcheck // the deprecated field is the subject
-	deadLetters := []engine.DeadLetter{{ID: 3, Attempts: 2, Again: true}, {ID: 4, Again: true}, {ID: 5, Attempts: 3}}
-	require.NoError(t, j.Save("t", engine.CursorID{Name: "c"}, engine.Progress{}, deadLetters, nil))
-	require.Equal(t, engine.Progress{Again: 4, Retries: 2}, must(j.Load())[0].Cursors[0].Progress)
-	require.NoError(t, j.Close())
-}

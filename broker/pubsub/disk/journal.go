@@ -96,7 +96,6 @@ func (j *Journal) Append(topic string, offset int64, payload string, earliest in
 // Save implements [engine.Journal].
 func (j *Journal) Save(topic string, cursor engine.CursorID, progress engine.Progress, add []engine.DeadLetter,
 	drop []int64) error {
-	progress = progress.WithLetters(add) //nolint:staticcheck // callers may still mark dead letters
 	return j.store(topic, &change{kind: saveFrame, cursor: cursor, progress: progress, add: add, drop: drop})
 }
 

@@ -65,12 +65,6 @@ type DeadLetter struct {
 	Payload  string
 	Attempts int    // failed attempts before it became a dead letter
 	Error    string // the error of the last attempt
-
-	// Again marks a dead letter that is being redelivered. The engine sets it only for a journal
-	// that [MarkLetters] adapts.
-	//
-	// Deprecated: Use Again and Retries of [Progress].
-	Again bool
 }
 
 // A KeptTopic is a topic returned by [Journal.Load].

@@ -16,8 +16,6 @@ func (e *Engine) load() error {
 	if err != nil {
 		return err
 	}
-	// A journal may still mark each dead letter that is being redelivered; see [MarkLetters].
-	e.journal, kept = adaptIfMarked(e.journal, kept)
 	for _, k := range kept {
 		if err := e.checkLimits(&k); err != nil {
 			return err
