@@ -117,6 +117,7 @@ linters:
             - *codec
             - *remote
             - *base
+            - &ctxerr github.com/eventbroker/eventbroker/broker/internal/ctxerr$
             - &notice github.com/eventbroker/eventbroker/broker/notice$
             - &protocol github.com/eventbroker/eventbroker/broker/event/internal/protocol$
         machine:
@@ -153,8 +154,8 @@ linters:
             - *broker
             - &service github.com/eventbroker/eventbroker/broker/event/service$
             - *notice
-            - *codec
-            - github.com/eventbroker/eventbroker/broker/internal/ctxerr$
+            - github.com/eventbroker/eventbroker/broker/event/internal/access$
+            - *ctxerr
             - &handler github.com/eventbroker/eventbroker/broker/internal/handler$
             - github.com/eventbroker/eventbroker/broker/holder$
             - *membername

@@ -13,6 +13,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 	"github.com/eventbroker/eventbroker/broker/event/service"
 )
 
@@ -210,7 +211,7 @@ func shim_go_event_close_waiter(handle, thread, caller C.uint64_t, delivery C.in
 		if err != nil {
 			return 0, err
 		}
-		closing := b.NewClosing(by)
+		closing := private.NewClosing(b, by)
 		if closing.IsEmpty() {
 			return 0, nil
 		}

@@ -14,6 +14,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 )
 
 //export shim_go_event_consumer_next
@@ -21,7 +22,7 @@ func shim_go_event_consumer_next(
 	handle C.uint64_t, settlements *C.eb_event_settlement, count, maxRecords, timeout C.int64_t, buf unsafe.Pointer,
 	room C.int64_t,
 ) C.int64_t {
-	return next(handle, settlements, count, maxRecords, &event.NextOptions{Timeout: readTimeout(timeout)}, buf, room)
+	return next(handle, settlements, count, maxRecords, &private.NextOptions{Timeout: readTimeout(timeout)}, buf, room)
 }
 
 //export shim_go_event_consumer_next_at
@@ -29,18 +30,18 @@ func shim_go_event_consumer_next_at(
 	handle C.uint64_t, settlements *C.eb_event_settlement, count, maxRecords, now C.int64_t, buf unsafe.Pointer,
 	room C.int64_t,
 ) C.int64_t {
-	return next(handle, settlements, count, maxRecords, &event.NextOptions{Now: timeOf(int64(now))}, buf, room)
+	return next(handle, settlements, count, maxRecords, &private.NextOptions{Now: timeOf(int64(now))}, buf, room)
 }
 
 func next(
-	handle C.uint64_t, settlements *C.eb_event_settlement, count, maxRecords C.int64_t, options *event.NextOptions,
+	handle C.uint64_t, settlements *C.eb_event_settlement, count, maxRecords C.int64_t, options *private.NextOptions,
 	buf unsafe.Pointer, room C.int64_t,
 ) C.int64_t {
 	return callEntry(handle, func(e *entry, c *event.Consumer) (int64, error) {
 		if err := e.checkOpen(); err != nil {
 			return 0, err
 		}
-		if need := c.MaxRecord(); maxRecords > 0 && int(room) < need {
+		if need := private.MaxRecordOfConsumer(c); maxRecords > 0 && int(room) < need {
 			return 0, needError(need)
 		}
 		if err := broker.CheckCount("settlements", int(count), event.MaxBatch); err != nil {
@@ -54,7 +55,7 @@ func next(
 		given := unsafe.Slice(settlements, count)
 		options.Room = int(room)
 		options.BlockThread = true
-		taken, err := c.AppendNext(e.open, event.Taken{Settled: scratch.settled[:0], Records: scratch.records[:0]},
+		taken, err := private.Next(e.open, c, event.Taken{Settled: scratch.settled[:0], Records: scratch.records[:0]},
 			readSettlements(scratch.settlements[:0], given), int(maxRecords), options)
 		for i, result := range taken.Settled {
 			given[i].result = C.int64_t(result)

@@ -11,6 +11,7 @@ import (
 	"unsafe"
 
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 	"github.com/eventbroker/eventbroker/broker/notice"
 )
 
@@ -89,9 +90,6 @@ func (h logHandler) WithAttrs(more []slog.Attr) slog.Handler {
 
 func (h logHandler) WithGroup(string) slog.Handler { return h }
 
-// A reporter is an event broker or a pub-sub broker.
-type reporter interface{ ReportUnhandled() notice.Unhandled }
-
 //export shim_go_report_unhandled
 func shim_go_report_unhandled(handle C.uint64_t, log *C.eb_log) (result C.int64_t) {
 	defer recoverPanic(&result)
@@ -111,15 +109,14 @@ func shim_go_report_unhandled(handle C.uint64_t, log *C.eb_log) (result C.int64_
 // closeAndWarn closes the value of an entry, and queues its warning about unhandled records. It returns the error of
 // an event broker's file.
 func closeAndWarn(e *entry, closeValue func()) error {
-	if _, ok := e.value.(reporter); ok {
+	switch e.value.(type) {
+	case *event.Broker, *pubsub:
 		// Only one thread gets the warning. The others wait, so that eb_write_log after any close finds it.
 		e.closing.Lock()
 		defer e.closing.Unlock()
 	}
-	if b, ok := e.value.(*event.Broker); ok { // its Close would wait for the handlers
-		warning, err := b.CloseWithWarning()
-		putEntry(nil, warning)
-		return err
+	if b, ok := e.value.(*event.Broker); ok {
+		return private.CloseNow(b)
 	}
 	closeValue()
 	putEntry(nil, reportUnhandled(e))
@@ -133,10 +130,15 @@ func reportUnhandled(entries ...*entry) *notice.Entry {
 		if e == nil || e.poison.Load() != nil { // a panic may have left a lock locked
 			continue
 		}
-		if b, ok := e.value.(reporter); ok {
-			for group, records := range b.ReportUnhandled() {
-				all[group] += records
-			}
+		var left notice.Unhandled
+		switch b := e.value.(type) {
+		case *event.Broker:
+			left = private.ReportUnhandled(b)
+		case *pubsub:
+			left = b.ReportUnhandled()
+		}
+		for group, records := range left {
+			all[group] += records
 		}
 	}
 	return all.Entry()

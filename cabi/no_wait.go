@@ -9,14 +9,15 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 )
 
 // errNoWait is the error of the functions that do not take EB_NO_WAIT. The others remove the bit from the handle.
 var errNoWait = &broker.ArgumentError{Argument: "handle", Reason: "this function does not take EB_NO_WAIT"}
 
 var (
-	withoutWaiting = event.WithoutWaiting(context.Background())
-	withSyncLater  = event.WithSyncLater(context.Background())
+	withoutWaiting = private.WithoutWaiting(context.Background())
+	withSyncLater  = private.WithSyncLater(context.Background())
 )
 
 // hasNoWait reports whether the number is an open handle with EB_NO_WAIT.
@@ -53,7 +54,7 @@ func shim_go_event_sync_waiter(handle C.uint64_t, out *C.uint64_t) C.int64_t {
 		w.begin = sync.OnceFunc(func() {
 			go func() {
 				defer close(w.done)
-				w.err = b.AwaitSends()
+				w.err = private.AwaitSends(b)
 			}()
 		})
 		*out = C.uint64_t(handles.addWaiter(e, w))

@@ -8,7 +8,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/state"
-	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 	"github.com/eventbroker/eventbroker/broker/internal/archive"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/ctxerr"
@@ -80,7 +80,7 @@ func (c *check) run(ctx context.Context, begin func(int64) remote.Meter, use fun
 	if m := s.Paged(); m != nil {
 		has := s.Settings[archive.Event]
 		options := broker.Options(has.Limits)
-		intact.Event, err = event.NewFileMachine(has.Limit, options, intact.Blocks, codec.Latest, m.State(codec.Latest))
+		intact.Event, err = private.NewFileMachine(has.Limit, options, intact.Blocks, codec.Latest, m.State(codec.Latest))
 		if err != nil {
 			return err
 		}

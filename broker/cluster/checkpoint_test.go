@@ -13,6 +13,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/state"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/pages"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
@@ -37,7 +38,7 @@ func pagedSums(t *testing.T, steps []step) []uint64 {
 		require.Equal(t, must(running.Apply(e)).Answers, applied.Answers, "entry %d", i+1)
 		if m := started.Paged(); m != nil {
 			limits := started.Settings["event"].Limits
-			must(event.NewRemote(machineQuerier{machine: m, now: next.Time}, limits).InspectAll())
+			must(private.NewRemote(machineQuerier{machine: m, now: next.Time}, limits).InspectAll())
 		}
 		require.True(t, bytes.Equal(written(t, running.Snapshot()), written(t, started.Snapshot())), "entry %d", i+1)
 		if isDue {
@@ -77,7 +78,7 @@ func stateWithBlocks(b *testing.B, blocks int) *state.State {
 	hello := protocol.Hello{System: "event", Settings: protocol.Settings{Limit: blocks, Limits: limits}}
 	opened := applyBatch(s, protocol.Batch{Requests: []protocol.Request{{Data: codec.Latest.Append(nil, hello)}}})
 	require.Nil(b, opened.Answers[0].Error)
-	client := event.NewRemote(machineCaller{machineQuerier{machine: s.Paged()}}, limits)
+	client := private.NewRemote(machineCaller{machineQuerier{machine: s.Paged()}}, limits)
 	must(client.Create("t", 1))
 	for range blocks / 1000 {
 		must(client.PublishMany("t", slices.Repeat([]event.Message{{Payload: numbered(0)}}, 1000)))

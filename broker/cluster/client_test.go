@@ -13,6 +13,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/state"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 	"github.com/eventbroker/eventbroker/broker/message"
 	"github.com/eventbroker/eventbroker/conformance/kit/fuzz/fuzztest"
 	"github.com/eventbroker/eventbroker/conformance/kit/gocall"
@@ -73,8 +74,8 @@ func TestEveryCallHappensOnce(t *testing.T) {
 			})
 			threads.Go(func() {
 				for range each {
-					r := must(c.AppendNext(t.Context(), event.Taken{}, nil, 1,
-						&event.NextOptions{Timeout: time.Hour})).Records[0]
+					r := must(private.Next(t.Context(), c, event.Taken{}, nil, 1,
+						&private.NextOptions{Timeout: time.Hour})).Records[0]
 					assert.True(t, must(c.Ack(r.Partition, r.Offset)))
 					got.Store(event.Position{Partition: r.Partition, Offset: r.Offset}, r.Payload)
 				}
@@ -383,18 +384,15 @@ func TestLease_ASuccessorKeepsTheName(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		paused, c := w.connect(Options{})
 		b, _ := w.connect(Options{})
-		old := must(must(paused.Topic("t")).JoinNew("g", "m")).Clone()
-		wait := later(func() error { return old.Wait(t.Context()) })
+		handler := func(context.Context, *event.HeldRecord) error { return nil }
+		old := must(paused.Serve("t", "g", handler, event.ServeOptions{Member: "m"}))
 		c.cut.Store(true)
-		assert.ErrorIs(t, errorOf(old.Leave()), broker.ErrUnknownOutcome)
+		old.Stop(context.Background()) // the connection goes on trying the leave
 		join(b, "m")
 		require.NoError(t, w.reload())
 		c.cut.Store(false)
 		time.Sleep(defaultLease)
-		assert.Len(t, wait, 1)
-		assert.ErrorIs(t, errorOf(old.Next(t.Context(), nil, 0)), broker.ErrInvalidArgument)
 		assert.Equal(t, []string{"m"}, group(b).Members)
-		assert.ErrorIs(t, errorOf(old.Join()), broker.ErrInvalidArgument)
 	})
 }
 
@@ -426,24 +424,22 @@ func TestStop_WaitsForTheClusterOnlyWithALimit(t *testing.T) {
 	})
 }
 
-func TestHurry_WaitsOnlyOnce(t *testing.T) {
+func TestStop_WaitsForTheClusterOnlyOnce(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		b, c := w.connect(Options{})
 		must(b.Publish("t", 0, ""))
-		m := must(must(b.Topic("t")).JoinNew("g", "m"))
-		ack := must(m.Next(t.Context(), nil, 1)).Records[0].Settle(event.Ack)
-		c.cut.Store(true)
-		acked := later(func() error { return errorOf(m.Next(t.Context(), []event.Settlement{ack}, 0)) })
+		s := must(b.Serve("t", "g", func(context.Context, *event.HeldRecord) error {
+			c.cut.Store(true)
+			return nil
+		}, event.ServeOptions{}))
+		time.Sleep(time.Second)
+		require.True(t, c.cut.Load())
 		began := time.Now()
-		m.Hurry()
-		assert.ErrorIs(t, <-acked, broker.ErrUnknownOutcome)
-		assert.ErrorIs(t, errorOf(m.Leave()), broker.ErrUnknownOutcome)
-		assert.Equal(t, 2*time.Second, time.Since(began))
+		s.Stop(context.Background())
+		assert.Equal(t, 2*time.Second, time.Since(began), "for the acknowledgement and the leave")
 		c.cut.Store(false)
 		assert.Empty(t, group(b).Members)
 		assert.Zero(t, group(b).Partitions[0].Lag)
-		c.byteTime.Store(1)
-		assert.False(t, must(m.Leave()))
 	})
 }
 

@@ -111,7 +111,7 @@ func TestAnswerDeadline_HoldsForAStopThatCannotLeave(t *testing.T) {
 		time.AfterFunc(10*time.Minute, func() { c.cut.Store(false) })
 		position, err := s.Stop()
 		require.NoError(t, err)
-		assert.EqualValues(t, 2, position.Offset)
+		assert.EqualValues(t, 2, position[0].Offset)
 	})
 }
 

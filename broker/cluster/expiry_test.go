@@ -133,13 +133,12 @@ func TestStartSendWithin_EndsWithoutAStop(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		b, _ := w.connect(Options{})
 		must(b.PublishMany("t", make([]event.Message, 2)))
-		topic := must(b.Topic("t"))
 		o := event.SendOptions{Partition: new(0)}
-		assert.ErrorIs(t, errorOf(topic.StartSend("", o, -time.Second)), broker.ErrInvalidArgument)
-		assert.ErrorIs(t, errorOf(topic.StartSendMany(pair, -time.Second)), broker.ErrInvalidArgument)
+		assert.ErrorIs(t, errorOf(b.StartSend("t", "", o, -time.Second)), broker.ErrInvalidArgument)
+		assert.ErrorIs(t, errorOf(b.StartSendMany("t", pair, -time.Second)), broker.ErrInvalidArgument)
 		for _, timeout := range []time.Duration{0, time.Second} {
-			single := must(topic.StartSend("", o, timeout))
-			batch := must(topic.StartSendMany(pair, timeout))
+			single := must(b.StartSend("t", "", o, timeout))
+			batch := must(b.StartSendMany("t", pair, timeout))
 			time.Sleep(timeout + 2*time.Millisecond)
 			must(b.Topics()) // any call ends the waits
 			for _, s := range []*event.Sender{single, batch} {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/state"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -40,8 +41,8 @@ func take(b *event.Broker, topic, member string) []event.ConsumerRecord {
 // await returns the next record of the member of the group g.
 func (w *world) await(b *event.Broker, topic, member string) event.ConsumerRecord {
 	c := must(must(b.Topic(topic)).Consumer("g", member))
-	records := must(c.AppendNext(w.t.Context(), event.Taken{}, nil, 1,
-		&event.NextOptions{Timeout: 10 * time.Minute})).Records
+	records := must(private.Next(w.t.Context(), c, event.Taken{}, nil, 1,
+		&private.NextOptions{Timeout: 10 * time.Minute})).Records
 	require.Len(w.t, records, 1)
 	return records[0]
 }
@@ -119,10 +120,10 @@ func TestHandlerTimeout_SettlesBeforeItCancels(t *testing.T) {
 		b := must(Connect(t.Context(), slowTransport{&fakeTransport{world: w}}, 2, Options{}))
 		t.Cleanup(func() { _ = b.Close() })
 		must(b.Publish("t", 0, ""))
-		letters := make(chan []event.ConsumerRecord, 1)
+		letters := make(chan []event.Failure, 1)
 		w.serve(b, "t", func(ctx context.Context, _ *event.HeldRecord) error {
 			<-ctx.Done()
-			letters <- must(observer.DeadLetters("t", "g"))
+			letters <- must(observer.Failures("t", "g"))
 			return nil
 		}, event.ServeOptions{MaxAttempts: 1, HandlerTimeout: 5 * time.Second})
 		assert.Len(t, <-letters, 1)

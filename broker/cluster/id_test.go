@@ -15,7 +15,7 @@ import (
 )
 
 // An idSend sends one record with the id and the timeout to partition 0.
-type idSend func(to *event.Topic, id string, timeout time.Duration) (event.Receipt, error)
+type idSend func(to *event.Broker, id string, timeout time.Duration) (event.Receipt, error)
 
 // forEachSend runs the test with each way to send a record.
 func forEachSend(t *testing.T, test func(*testing.T, *world, idSend)) {
@@ -40,20 +40,20 @@ func forEachSend(t *testing.T, test func(*testing.T, *world, idSend)) {
 		return only(s.Stop())
 	}
 	for name, send := range map[string]idSend{
-		"send": func(to *event.Topic, id string, timeout time.Duration) (event.Receipt, error) {
+		"send": func(to *event.Broker, id string, timeout time.Duration) (event.Receipt, error) {
 			o := event.SendOptions{ID: id, Partition: new(0), Timeout: timeout}
-			return to.Send(context.Background(), "", o)
+			return to.Send(context.Background(), "t", "", o)
 		},
-		"batch": func(to *event.Topic, id string, timeout time.Duration) (event.Receipt, error) {
+		"batch": func(to *event.Broker, id string, timeout time.Duration) (event.Receipt, error) {
 			o := event.SendManyOptions{Timeout: timeout}
-			return only(to.SendMany(context.Background(), batch(id), o))
+			return only(to.SendMany(context.Background(), "t", batch(id), o))
 		},
-		"sender": func(to *event.Topic, id string, timeout time.Duration) (event.Receipt, error) {
+		"sender": func(to *event.Broker, id string, timeout time.Duration) (event.Receipt, error) {
 			o := event.SendOptions{ID: id, Partition: new(0)}
-			return finish(timeout, func() (*event.Sender, error) { return to.StartSend("", o, timeout) })
+			return finish(timeout, func() (*event.Sender, error) { return to.StartSend("t", "", o, timeout) })
 		},
-		"sender of a batch": func(to *event.Topic, id string, timeout time.Duration) (event.Receipt, error) {
-			return finish(timeout, func() (*event.Sender, error) { return to.StartSendMany(batch(id), timeout) })
+		"sender of a batch": func(to *event.Broker, id string, timeout time.Duration) (event.Receipt, error) {
+			return finish(timeout, func() (*event.Sender, error) { return to.StartSendMany("t", batch(id), timeout) })
 		},
 	} {
 		t.Run(name, func(t *testing.T) { inWorld(t, func(t *testing.T, w *world) { test(t, w, send) }) })
@@ -63,14 +63,13 @@ func forEachSend(t *testing.T, test func(*testing.T, *world, idSend)) {
 func TestSend_WithAnIDOutlastsAnOutage(t *testing.T) {
 	forEachSend(t, func(t *testing.T, w *world, send idSend) {
 		b, c := w.connect(Options{})
-		to := must(b.Topic("t"))
 		c.dropsAnswers.Store(true)
 		time.AfterFunc(10*time.Minute, func() { c.dropsAnswers.Store(false) })
-		assert.Equal(t, event.Receipt{Offset: 0}, must(send(to, "answer lost", 20*time.Minute)))
+		assert.Equal(t, event.Receipt{Offset: 0}, must(send(b, "answer lost", 20*time.Minute)))
 
 		w.down.Store(true)
 		time.AfterFunc(10*time.Minute, func() { w.down.Store(false) })
-		assert.Equal(t, event.Receipt{Offset: 1}, must(send(to, "entry lost", event.Forever)))
+		assert.Equal(t, event.Receipt{Offset: 1}, must(send(b, "entry lost", event.Forever)))
 		assert.EqualValues(t, 2, published(b))
 	})
 }
@@ -78,10 +77,9 @@ func TestSend_WithAnIDOutlastsAnOutage(t *testing.T) {
 func TestSend_WithAnIDOutlastsAnOutageAfterItsWait(t *testing.T) {
 	forEachSend(t, func(t *testing.T, w *world, send idSend) {
 		b, _ := w.connect(Options{})
-		to := must(b.Topic("t"))
 		must(b.CreateGroup("t", "g"))
 		must(b.PublishMany("t", make([]event.Message, 2)))
-		sent := later(func() error { return errorOf(send(to, "a", time.Hour)) })
+		sent := later(func() error { return errorOf(send(b, "a", time.Hour)) })
 		w.downAfterEntry.Store(true) // the sender learns of its room, but the log does not store its stop
 		must(b.Seek("t", "g", 0, 1))
 		time.Sleep(10 * time.Minute)
@@ -95,15 +93,14 @@ func TestSend_WithAnIDOutlastsAnOutageAfterItsWait(t *testing.T) {
 func TestSend_IsSafeToRepeatAfterItsTimeout(t *testing.T) {
 	forEachSend(t, func(t *testing.T, w *world, send idSend) {
 		b, c := w.connect(Options{})
-		to := must(b.Topic("t"))
 		for offset, timeout := range []time.Duration{0, time.Minute} {
 			id := fmt.Sprint(offset)
 			c.dropsAnswers.Store(true)
 			began := time.Now()
-			require.ErrorIs(t, errorOf(send(to, id, timeout)), broker.ErrUnknownOutcome)
+			require.ErrorIs(t, errorOf(send(b, id, timeout)), broker.ErrUnknownOutcome)
 			assert.Equal(t, max(timeout, defaultTimeout), time.Since(began))
 			c.dropsAnswers.Store(false)
-			assert.Equal(t, event.Receipt{Offset: int64(offset), Duplicate: true}, must(send(to, id, 0)))
+			assert.Equal(t, event.Receipt{Offset: int64(offset), Duplicate: true}, must(send(b, id, 0)))
 		}
 	})
 }
@@ -111,10 +108,9 @@ func TestSend_IsSafeToRepeatAfterItsTimeout(t *testing.T) {
 func TestSend_WithoutAnIDDoesNotWaitLonger(t *testing.T) {
 	forEachSend(t, func(t *testing.T, w *world, send idSend) {
 		b, _ := w.connect(Options{})
-		to := must(b.Topic("t"))
 		w.down.Store(true)
 		began := time.Now()
-		require.ErrorIs(t, errorOf(send(to, "", time.Hour)), broker.ErrUnknownOutcome)
+		require.ErrorIs(t, errorOf(send(b, "", time.Hour)), broker.ErrUnknownOutcome)
 		assert.Equal(t, defaultTimeout, time.Since(began))
 	})
 	inWorld(t, func(t *testing.T, w *world) {
@@ -134,10 +130,10 @@ func TestSend_RepeatedByManyClientsHappensOnce(t *testing.T) {
 		const clients, ids = 3, 40
 		worker, _ := w.connect(Options{Timeout: time.Hour, Lease: time.Hour})
 		must(worker.SetIDWindow("t", event.MaxDelay))
-		var senders []*event.Topic
+		var senders []*event.Broker
 		for range clients {
 			b, _ := w.connect(Options{Timeout: attemptTime / 2})
-			senders = append(senders, must(b.Topic("t")))
+			senders = append(senders, b)
 		}
 		must(worker.Serve("t", "g", func(context.Context, *event.HeldRecord) error { return nil },
 			event.ServeOptions{}))
@@ -227,6 +223,6 @@ func TestSender_HasItsResultWhenItsWaitEnds(t *testing.T) {
 		}
 		require.NoError(t, s.Wait(t.Context()))
 		w.down.Store(true)
-		assert.Equal(t, event.Position{Offset: 2}, must(s.Stop()))
+		assert.Equal(t, []event.Receipt{{Offset: 2}}, must(s.Stop()))
 	})
 }

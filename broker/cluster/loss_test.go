@@ -9,6 +9,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/state"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -58,7 +59,7 @@ func (w *world) serveUntilKilled(order event.Order, maxAttempts int, idle chan e
 		return false
 	case <-alive.Done():
 		lose(c)
-		require.NoError(w.t, errorOf(b.CloseWithWarning())) // a lost process waits for no handler
+		require.NoError(w.t, private.CloseNow(b)) // a lost process waits for no handler
 		require.NoError(w.t, w.reload())
 		return true
 	}
@@ -173,7 +174,7 @@ func TestLoss_WithRetryForOnlyLossesCountAsLosses(t *testing.T) {
 					lose(c)
 				case <-time.After(20 * time.Second): // of the fake clock
 				}
-				require.NoError(t, errorOf(process.CloseWithWarning()))
+				require.NoError(t, private.CloseNow(process))
 				require.NoError(t, w.reload())
 			}
 			failures := must(b.Failures("t", "g"))
@@ -271,7 +272,7 @@ func TestLoss_VisitsTheGroupsByName(t *testing.T) {
 			}
 			must(b.Seek("t", "g", 1, 2))
 			must(b.Seek("t", "h", 0, 2))
-			sent := later(func() event.Position {
+			sent := later(func() event.Receipt {
 				return must(b.Send(t.Context(), "t", "", event.SendOptions{Timeout: time.Hour}))
 			})
 			for range 3 {
@@ -283,7 +284,7 @@ func TestLoss_VisitsTheGroupsByName(t *testing.T) {
 				}
 				lose(c)
 			}
-			assert.Equal(t, event.Position{Partition: 0, Offset: 2}, <-sent)
+			assert.Equal(t, event.Receipt{Partition: 0, Offset: 2}, <-sent)
 		})
 	}
 }
@@ -347,7 +348,7 @@ func TestLoss_ARecordWithFewerAttemptsOutlivesTheKiller(t *testing.T) {
 				event.ServeOptions{MaxAttempts: 2})
 			<-alive.Done()
 			lose(c)
-			_, _ = p.CloseWithWarning()
+			_ = private.CloseNow(p)
 		}
 		assert.Len(t, must(b.Failures("t", "g")), 1)
 		assert.Empty(t, must(b.Failures("u", "g")))

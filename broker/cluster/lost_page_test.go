@@ -89,10 +89,10 @@ func useEveryList(t *testing.T, b *event.Broker, check func(error)) (got []strin
 		check(errorOf(b.Find("t", fmt.Sprint(id))))
 		check(errorOf(b.Send(t.Context(), "t", "a duplicate", event.SendOptions{ID: fmt.Sprint(id)})))
 	}
-	letters, err := b.DeadLetters("t", "g")
+	letters, err := b.Failures("t", "g")
 	check(err)
 	for _, letter := range letters {
-		check(errorOf(b.Redeliver("t", "g", []int64{letter.Delivery})))
+		check(errorOf(b.Redeliver("t", "g", []int64{letter.Record.Delivery})))
 	}
 	check(errorOf(b.EndDelays("t")))
 	for range 12 {

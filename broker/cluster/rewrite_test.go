@@ -220,8 +220,13 @@ func (b *backlogger) fillWithRemovedRecords(delay time.Duration) (short int, err
 		short += len(records) / 4 * 3
 		dead := b.settleAll(event.Reject)
 		time.Sleep(time.Minute) // for a checkpoint
-		long := slices.DeleteFunc(dead, func(r event.ConsumerRecord) bool { return len(r.Payload) == 1 })
-		must(b.Discard("t", "g", event.Deliveries(long)))
+		var long []int64
+		for _, r := range dead {
+			if len(r.Payload) > 1 {
+				long = append(long, r.Delivery)
+			}
+		}
+		must(b.Discard("t", "g", long))
 		for i := 3; i < len(records); i += 4 {
 			must(b.Cancel("t", records[i].ID))
 		}

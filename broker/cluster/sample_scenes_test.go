@@ -163,9 +163,7 @@ func (s *sampleWorker) send(ctx context.Context, n int) {
 		if s.waiting != nil {
 			_, _ = s.waiting.Stop()
 		}
-		if topic, err := s.Topic("t"); err == nil {
-			s.waiting, _ = topic.StartSendMany(batch)
-		}
+		s.waiting, _ = s.StartSendMany("t", batch, event.Forever)
 	default:
 		_, _ = s.SendMany(ctx, "t", batch, event.SendManyOptions{})
 	}

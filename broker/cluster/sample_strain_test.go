@@ -14,6 +14,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 	"github.com/eventbroker/eventbroker/broker/internal/codec/codectest/sparsetest"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
@@ -38,7 +39,7 @@ func crashAfter(w *world, work func(worker *event.Broker)) {
 	work(worker)
 	link.cut.Store(true)
 	time.Sleep(4 * time.Second)
-	_, _ = worker.CloseWithWarning() // it waits for no handler, and cannot reach the cluster
+	_ = private.CloseNow(worker) // it waits for no handler, and cannot reach the cluster
 }
 
 // sharedCrashes loses two records twice together. The second gets its attempts back when the first is convicted, in one

@@ -15,6 +15,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/state"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 	"github.com/eventbroker/eventbroker/broker/internal/codec/codectest"
 	"github.com/stretchr/testify/require"
 )
@@ -108,7 +109,7 @@ func everyOperation(t *testing.T, w *world) {
 		_, _, _ = m.Poll("t", "g")
 		must(m.Nack("t", "g", 0, attempt+1))
 	}
-	_, _, _ = m.PollWithin("t", "g", 9)
+	_, _, _ = private.PollMessage(m, "t", "g", 9)
 	must(m.Ack("t", "g", 1, 1))
 	must(m.DeadLetters("t", "g"))
 	require.Error(t, errorOf(m.Publish("unknown", "a")))
@@ -130,7 +131,7 @@ func everyOperation(t *testing.T, w *world) {
 		require.Error(t, errorOf(c.Next(ctx, []event.Settlement{r.Settle(unknown)}, 0)))
 	}
 	must(c.Next(ctx, []event.Settlement{r.Settle(event.Reject)}, 0))
-	must(b.DeadLetters("t", "g"))
+	must(b.Failures("t", "g"))
 	must(sender.Stop())
 	must(c.Poll(2))
 	must(c.Retry(0, 1))
@@ -147,8 +148,9 @@ func everyOperation(t *testing.T, w *world) {
 
 	// A poll is abandoned and given back, and then its client loses the lease and returns.
 	other, link := w.connect(Options{Timeout: time.Second, Lease: 4 * time.Second})
-	c = must(must(other.Topic("t")).JoinNew("g", "n"))
-	require.Error(t, errorOf(must(b.Topic("t")).JoinNew("g", "n")))
+	must(other.JoinWith("t", "g", "n", event.Rules{}))
+	c = must(must(other.Topic("t")).Consumer("g", "n"))
+	require.Error(t, errorOf(b.JoinWith("t", "g", "n", event.Rules{})))
 	link.dropsAnswers.Store(true)
 	require.ErrorIs(t, errorOf(c.Poll(1)), broker.ErrUnknownOutcome)
 	link.dropsAnswers.Store(false)
@@ -209,8 +211,8 @@ func randomCalls(t *testing.T, w *world) {
 				_, _ = b.Ack("t", g, name, r.Partition, r.Offset)
 			}
 		case choice < 35:
-			if letters, _ := b.DeadLetters("t", g); len(letters) > 0 {
-				_, _ = b.Redeliver("t", g, []int64{letters[0].Delivery})
+			if letters, _ := b.Failures("t", g); len(letters) > 0 {
+				_, _ = b.Redeliver("t", g, []int64{letters[0].Record.Delivery})
 			}
 		case choice < 36:
 			_, _ = b.Seek("t", g, partition, must(b.Describe("t")).Partitions[partition].Next-int64(random.IntN(3)))

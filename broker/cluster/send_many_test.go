@@ -76,7 +76,7 @@ func TestSendMany_WaitsThroughSnapshots(t *testing.T) {
 			assert.EqualValues(t, event.Full, must(b.Publish("t", 0, "")))
 		}
 		require.NoError(t, batch.Wait(t.Context()))
-		assert.Equal(t, []event.Position{{Offset: 2}, {Offset: 3}, {Partition: 1}}, must(batch.Stop()))
+		assert.Equal(t, []event.Receipt{{Offset: 2}, {Offset: 3}, {Partition: 1}}, must(batch.Stop()))
 		first := must(b.Peek("t", "", 0, 2, 1))[0]
 		assert.Equal(t, "a k", first.Payload+" "+first.Key())
 		assert.WithinDuration(t, time.Now(), first.Time(), time.Second)
@@ -98,14 +98,14 @@ func TestSendMany_AClientThatIsGoneReservesNothing(t *testing.T) {
 				b, _ := w.connect(Options{})
 				must(b.Publish("t", 0, ""))
 				startBatch(gone)
-				behind := later(func() event.Position {
+				behind := later(func() event.Receipt {
 					return must(b.Send(t.Context(), "t", "",
 						event.SendOptions{Partition: new(0), Timeout: 2 * state.Retention}))
 				})
 				require.Empty(t, behind)
 				began := time.Now()
 				end(gone, c)
-				assert.Equal(t, event.Position{Offset: 1}, <-behind)
+				assert.Equal(t, event.Receipt{Offset: 1}, <-behind)
 				assert.Less(t, time.Since(began), 2*state.Retention)
 				assert.EqualValues(t, 2, must(b.Inspect("t")).Sent)
 			})

@@ -13,6 +13,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 )
 
 // serviceLog returns what the services and loops of the test log.
@@ -110,7 +111,7 @@ func TestWaitIdle_KnowsItsOwnGroupInAnotherConnection(t *testing.T) {
 func TestWithoutWaiting(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		b, _ := w.connect(Options{})
-		ctx := event.WithoutWaiting(t.Context())
+		ctx := private.WithoutWaiting(t.Context())
 		s := must(b.Serve("t", "g", succeed, event.ServeOptions{}))
 		must(b.Send(t.Context(), "t", "x", event.SendOptions{Delay: time.Minute}))
 		require.NoError(t, s.WaitIdle(ctx), "a service ignores the wish")

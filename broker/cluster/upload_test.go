@@ -12,7 +12,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
-	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 	"github.com/eventbroker/eventbroker/broker/internal/archive"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/pages"
@@ -28,7 +28,7 @@ func uploadOf(a *archive.Archive) *archive.Archive {
 	opened := must(archive.Open(bytes.NewReader(data.Bytes()), codec.Latest))
 	s := a.Settings[archive.Event]
 	scanned := opened.Snapshots[archive.Event].(remote.Streamed)
-	m := must(event.NewFileMachine(s.Limit, broker.Options(s.Limits), scanned, codec.Latest, nil))
+	m := must(private.NewFileMachine(s.Limit, broker.Options(s.Limits), scanned, codec.Latest, nil))
 	must(0, m.Import(scanned))
 	must(m.Fit(s))
 	opened.Snapshots[archive.Event] = m.Export()

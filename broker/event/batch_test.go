@@ -54,37 +54,3 @@ func payloadFault(t *testing.T, payload string) string {
 	require.ErrorAs(t, (&broker.Limits{MaxPayload: 1024}).CheckPayload(payload), &refused)
 	return refused.Reason
 }
-
-func TestBatchesAppendToTheirDestination(t *testing.T) {
-	b := brokerWithRecords(t)
-	offsets, err := b.AppendPublishMany([]int64{7}, "t", []Message{msg(0, "a"), msg(1, "b")})
-	require.NoError(t, err)
-	require.Equal(t, []int64{7, 1, 0}, offsets)
-	offsets, err = b.AppendPublishMany([]int64{7}, "t", []Message{msg(3, "a")})
-	require.Error(t, err)
-	require.Equal(t, []int64{7}, offsets)
-
-	_, err = b.Join("t", "g", "m")
-	require.NoError(t, err)
-	_, err = b.Poll("t", "g", "m", 64)
-	require.NoError(t, err)
-	acked, err := b.AppendAckMany([]bool{true}, "t", "g", "m", []Position{pos(2, 0), pos(2, 0), pos(0, 1)})
-	require.NoError(t, err)
-	require.Equal(t, []bool{true, true, false, false}, acked)
-	acked, err = b.AppendAckMany([]bool{true}, "t", "g", "m", []Position{pos(2, -1)})
-	require.Error(t, err)
-	require.Equal(t, []bool{true}, acked)
-}
-
-// Batches allocate nothing if the destination has room and the log does not
-// grow.
-func TestBatchesAllocateNothing(t *testing.T) {
-	b := brokerWithRecords(t)
-	positions := []Position{pos(0, 9), pos(2, 9)}
-	acked := make([]bool, 0, len(positions))
-	assert.Zero(t, testing.AllocsPerRun(100, func() { _, _ = b.AppendAckMany(acked, "t", "g", "m", positions) }))
-	full := []Message{msg(0, "a"), msg(0, "b"), msg(0, "c"), msg(0, "d"), msg(0, "e")}
-	offsets := make([]int64, 0, len(full))
-	_, _ = b.AppendPublishMany(offsets, "t", full)
-	assert.Zero(t, testing.AllocsPerRun(100, func() { _, _ = b.AppendPublishMany(offsets, "t", full) }))
-}

@@ -21,7 +21,7 @@ func BenchmarkAck(b *testing.B) {
 			spent := time.Duration(0)
 			for b.Loop() {
 				if turn%groups == 0 {
-					w.offsets, _ = events.AppendPublishMany(w.offsets[:0], "t", w.messages)
+					w.offsets, _ = events.PublishMany("t", w.messages)
 				}
 				spent += w.ack(b, consumers[turn%groups])
 				turn++
@@ -33,7 +33,7 @@ func BenchmarkAck(b *testing.B) {
 
 // ack polls, acknowledges the records and returns how long the acks took.
 func (w *batch) ack(b *testing.B, c *Consumer) time.Duration {
-	w.records, _ = c.AppendPoll(w.records[:0], MaxPartitions)
+	w.records, _ = c.Poll(MaxPartitions)
 	began := time.Now()
 	for _, r := range w.records {
 		if acked, _ := c.Ack(r.Partition, r.Offset); !acked {
@@ -50,7 +50,7 @@ func BenchmarkEmptyPoll(b *testing.B) {
 			broker := benchBroker(b, partitions)
 			join(b, broker, "g")
 			for b.Loop() {
-				_, _ = broker.AppendPoll(nil, "t", "g", "m", 64)
+				_, _ = broker.Poll("t", "g", "m", 64)
 			}
 		})
 	}

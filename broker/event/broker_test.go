@@ -74,7 +74,7 @@ func everyCall(b *Broker) map[string]error {
 	_, errs["publish many"] = b.PublishMany("", make([]Message, MaxBatch+1))
 	_, errs["ack many"] = b.AckMany("", "", "", make([]Position, MaxBatch+1))
 	_, errs["next at"] = b.NextAt("", "", "", nil, -1, time.Time{})
-	_, errs["dead letters"] = b.DeadLetters("", "")
+	_, errs["failures"] = b.Failures("", "")
 	_, errs["redeliver"] = b.Redeliver("", "", []int64{0})
 	_, errs["seek"] = b.Seek("", "", -1, -1)
 	_, errs["delete group"] = b.DeleteGroup("", "")
@@ -83,72 +83,6 @@ func everyCall(b *Broker) map[string]error {
 	_, errs["groups"] = b.Groups("")
 	_, errs["describe"] = b.Describe("")
 	return errs
-}
-
-func TestAppendPollKeepsWhatWasThere(t *testing.T) {
-	b := brokerWithRecords(t)
-	first := Record{Topic: "mine"}
-	records, err := b.AppendPoll([]Record{first}, "t", "g", "m", 64)
-	require.NoError(t, err)
-	require.Equal(t, []Record{
-		first,
-		{Topic: "t", Partition: 0, Offset: 0, Payload: "zero"},
-		{Topic: "t", Partition: 2, Offset: 0, Payload: "two"},
-	}, records)
-
-	records, err = b.AppendPoll([]Record{first}, "t", "g", "m", 65)
-	require.Error(t, err)
-	require.Equal(t, []Record{first}, records)
-}
-
-func TestPollWithinReservesNothingWithoutRoom(t *testing.T) {
-	b := brokerWithRecords(t)
-	const exact = 2*RecordOverhead + len("zero") + len("two")
-	for room := range exact {
-		records, need, err := b.AppendPollWithin(nil, "t", "g", "m", 64, room)
-		require.NoError(t, err)
-		require.Equal(t, exact, need)
-		require.Empty(t, records)
-	}
-	records, need, err := b.AppendPollWithin(nil, "t", "g", "m", 64, exact)
-	require.NoError(t, err)
-	require.Equal(t, exact, need)
-	require.Len(t, records, 2)
-}
-
-func TestJoinWithinDoesNothingWithoutRoom(t *testing.T) {
-	b := newBroker(t, 1)
-	_, err := b.Create("t", 3)
-	require.NoError(t, err)
-	partitions, need, err := b.JoinWithin("t", "g", "m", 2)
-	require.NoError(t, err)
-	require.Equal(t, 3, need)
-	require.Nil(t, partitions)
-	left, err := b.Leave("t", "g", "m")
-	require.NoError(t, err)
-	require.False(t, left, "it did not join")
-}
-
-// Poll allocates only its result, and AppendPoll nothing.
-func TestAllocations(t *testing.T) {
-	b := brokerWithRecords(t)
-	retry := func(records []Record) {
-		for _, r := range records {
-			_, _ = b.Retry("t", "g", "m", r.Partition, r.Offset)
-		}
-	}
-	assert.LessOrEqual(t, testing.AllocsPerRun(100, func() {
-		records, _ := b.Poll("t", "g", "m", 64)
-		retry(records)
-	}), 1.0)
-	dst := make([]Record, 0, 64)
-	assert.Zero(t, testing.AllocsPerRun(100, func() {
-		records, _ := b.AppendPoll(dst, "t", "g", "m", 64)
-		retry(records)
-	}))
-	assert.Zero(t, testing.AllocsPerRun(100, func() {
-		_, _ = b.Ack("t", "g", "m", 0, 99)
-	}))
 }
 
 // The C interface passes strings whose memory the caller reuses.

@@ -24,7 +24,7 @@ func TestMaxBytes_SendersGetRoomInTheirOrder(t *testing.T) {
 	for _, name := range []string{"b", "a", "c", "a", "b", "c"} {
 		topic, err := b.Topic(name)
 		require.NoError(t, err)
-		s, err := topic.StartSend("x", SendOptions{})
+		s, err := topic.broker.StartSend("t", "x", SendOptions{}, Forever)
 		require.NoError(t, err)
 		senders = append(senders, s)
 	}

@@ -135,7 +135,7 @@ func (c *churn) settleAll(published []int) {
 	defer cancel()
 	require.NoError(c.t, c.WaitIdle(ctx, "t", "g"))
 	require.NoError(c.t, s.Close())
-	deadLetters, err := c.DeadLetters("t", "g")
+	deadLetters, err := c.Failures("t", "g")
 	require.NoError(c.t, err)
 	total := 0
 	twice := 0
@@ -145,7 +145,8 @@ func (c *churn) settleAll(published []int) {
 	for _, n := range c.done {
 		twice += int(n) - 1
 	}
-	for _, r := range deadLetters {
+	for _, failure := range deadLetters {
+		r := failure.Record
 		c.done[(&HeldRecord{Topic: r.Topic, Partition: r.Partition, Offset: r.Offset}).String()]++
 	}
 	assert.Len(c.t, c.done, total, "records handled or dead")

@@ -23,27 +23,22 @@ import (
 // damage has ended the connection. The broker is closed nevertheless.
 func (b *Broker) Close() error {
 	caller := currentCaller()
-	b.NewClosing(caller).Wait(context.Background(), false, caller.Thread)
-	warning, err := b.CloseWithWarning()
-	warning.Log()
-	return err
+	b.newClosing(caller).Wait(context.Background(), false, caller.Thread)
+	return b.closeNow()
 }
 
-// NewClosing is for the bindings of other languages. It returns the first step of [Broker.Close].
-func (b *Broker) NewClosing(caller service.Caller) service.Closing {
+func (b *Broker) newClosing(caller service.Caller) service.Closing {
 	return service.NewBrokerClosing(serviceBroker{b}, caller)
 }
 
-// CloseWithWarning is for the bindings of other languages. It is the second step of [Broker.Close], which waits for no
-// handler. It returns the warning about unhandled records, or nil, instead of logging it.
-func (b *Broker) CloseWithWarning() (*notice.Entry, error) {
+// closeNow waits for no handler.
+func (b *Broker) closeNow() error {
 	if b.remote != nil {
-		return nil, b.remote.Close()
+		return b.remote.Close()
 	}
-	return notice.Unhandled(b.local.Close()).Entry(), nil
+	notice.Unhandled(b.local.Close()).Entry().Log()
+	return nil
 }
-
-var _ service.FinishingMember = (*serviceMember)(nil)
 
 func (m *serviceMember) Runnable(horizon time.Duration) (records []service.Record, ends []int64) {
 	found, ends := m.consumer.local.Runnable(horizon)

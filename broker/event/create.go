@@ -26,12 +26,16 @@ type CreateOptions struct {
 //
 // It fails and warns like [Broker.Create], and also warns like [Broker.CreateGroup].
 func (b *Broker) CreateWith(topic string, o CreateOptions) (bool, error) {
-	return b.logWarning(b.CreateWithOptionsAndWarning(topic, o))
-}
-
-func (b *Broker) logWarning(isNew bool, warning *notice.Entry, err error) (bool, error) {
-	logTo(b.remote, warning)
-	return isNew, err
+	order := b.orderOfNewGroup("")
+	if b.remote == nil {
+		isNew, _, missed, err := b.local.CreateWith(topic, o.Partitions, o.Groups, order)
+		missedWarning(missed).Log()
+		return isNew, err
+	}
+	created, warning, err := b.remote.CreateWith(topic, o.Partitions, o.Groups, order)
+	b.remote.Log(warning)
+	b.remote.Log(missedWarning(created.Missed))
+	return created.Topic.IsNew, err
 }
 
 // logTo writes the entry to the logger of the connection, or for nil to the default logger. e may be nil, too.
@@ -53,32 +57,6 @@ func missedWarning(m base.Missed) *notice.Entry {
 		slog.String("unsettled_in", m.Other),
 		slog.String("advice", "peek shows them in that group; create all groups before you send, or call retain"),
 	}}
-}
-
-// CreateWithOptionsAndWarning is for the bindings of other languages. It is [Broker.CreateWith], but returns the
-// warning, or nil. Of two warnings, it logs the first.
-func (b *Broker) CreateWithOptionsAndWarning(topic string, o CreateOptions) (bool, *notice.Entry, error) {
-	order := b.orderOfNewGroup("")
-	if b.remote == nil {
-		isNew, _, missed, err := b.local.CreateWith(topic, o.Partitions, o.Groups, order)
-		return isNew, missedWarning(missed), err
-	}
-	created, warning, err := b.remote.CreateWith(topic, o.Partitions, o.Groups, order)
-	if missed := missedWarning(created.Missed); missed != nil {
-		b.remote.Log(warning)
-		warning = missed
-	}
-	return created.Topic.IsNew, warning, err
-}
-
-// CreateWithWarning is for the bindings of other languages. It is [Broker.Create], but returns the warning, or nil,
-// and logs nothing.
-func (b *Broker) CreateWithWarning(topic string, partitionCount int) (bool, *notice.Entry, error) {
-	if b.remote != nil {
-		return b.remote.Create(topic, partitionCount)
-	}
-	isNew, err := b.local.Create(topic, partitionCount)
-	return isNew, nil, err
 }
 
 // A GroupOption is an option of [Broker.CreateGroup]: an [Order] or a [Start].

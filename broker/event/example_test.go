@@ -117,7 +117,7 @@ func ExampleBroker_Send_delay() {
 }
 
 // An ID makes it safe to repeat a send.
-func ExampleBroker_Send() {
+func ExampleBroker_Send_duplicate() {
 	ctx := context.Background()
 	b, _ := eventbroker.At(ctx, "memory:", eventbroker.Options{})
 	defer b.Close()

@@ -98,10 +98,9 @@ func threadConsumers(n int, apart bool) ([]*Topic, []*Consumer) {
 }
 
 func workMany(b *testing.B, topic *Topic, c *Consumer, partition, rounds int) {
-	dst := make([]Record, 0, 1)
 	for range rounds {
 		_, _ = topic.Publish(partition, payload100)
-		records, _ := c.AppendPoll(dst, 1)
+		records, _ := c.Poll(1)
 		if acked, _ := c.Ack(partition, records[0].Offset); !acked {
 			b.Fail()
 			return

@@ -23,7 +23,7 @@ func (l line) startIDs(ids ...string) *Sender {
 	for i, id := range ids {
 		records[i] = ProducerRecord{ID: id, Partition: new(0)}
 	}
-	return must(l.StartSendMany(records))
+	return must(l.b.StartSendMany(l.Name(), records, Forever))
 }
 
 // EX-37. The ids come at all phases of a period, and there are enough of them for rebuilds of the table.
@@ -82,11 +82,11 @@ func TestID_TheEndOfItsWindowMakesRoom(t *testing.T) {
 		_, err := l.Send(t.Context(), "", SendOptions{ID: "c"})
 		require.ErrorIs(t, err, broker.ErrFull)
 		assert.ErrorContains(t, err, "128 in remembered ids")
-		withID := must(l.StartSend("", SendOptions{ID: "c"}))
+		withID := must(l.b.StartSend(l.Name(), "", SendOptions{ID: "c"}, Forever))
 		began := time.Now()
 		must(other.Send(t.Context(), "", SendOptions{Timeout: Forever}))
 		assert.Equal(t, DefaultIDWindow+time.Millisecond, time.Since(began))
-		requirePublished(t, withID, Position{Offset: 2})
+		requirePublished(t, withID, Receipt{Offset: 2})
 	})
 }
 
@@ -137,13 +137,13 @@ func TestLatest_OvertakesNoSenderThatWaitsForBytes(t *testing.T) {
 	l := newLine(t, must(New(10, Options{MaxBytes: 300})), "t", 1)
 	must(l.Send(t.Context(), "", SendOptions{})) // an empty partition would always have room
 	must(l.Send(t.Context(), string(make([]byte, 300)), SendOptions{ID: "a", Delay: time.Hour}))
-	waiting := must(l.StartSend("", SendOptions{Key: "k"}))
+	waiting := must(l.b.StartSend(l.Name(), "", SendOptions{Key: "k"}, Forever))
 	_, err := l.Send(t.Context(), "", SendOptions{Key: "k", ID: "a", Latest: true})
 	assert.ErrorContains(t, err, "max_bytes")
 	_, err = l.SendMany(t.Context(), []ProducerRecord{{Key: "k", ID: "a", Latest: true}}, SendManyOptions{})
 	assert.ErrorContains(t, err, "max_bytes")
 	assert.True(t, must(l.b.Cancel("t", "a")))
-	assert.Equal(t, Position{Offset: 1}, must(waiting.Stop()))
+	assert.Equal(t, []Receipt{{Offset: 1}}, must(waiting.Stop()))
 }
 
 // EX-53. The records need several steps.
@@ -184,11 +184,11 @@ func TestSendMany_NamesThePartitionWithoutRoomForDelayedRecords(t *testing.T) {
 // EX-35, EX-40
 func TestID_EndsTheWaitOfItsDuplicates(t *testing.T) {
 	l := newLine(t, newBroker(t, 2), "t", 2, 0, 0)
-	first := must(l.StartSend("", SendOptions{ID: "a", Partition: new(0)}))
-	second := must(l.StartSend("", SendOptions{ID: "a", Partition: new(0)}))
+	first := must(l.b.StartSend(l.Name(), "", SendOptions{ID: "a", Partition: new(0)}, Forever))
+	second := must(l.b.StartSend(l.Name(), "", SendOptions{ID: "a", Partition: new(0)}, Forever))
 	whole := l.startIDs("a", "a")
 	part := l.startIDs("a", "b")
-	last := must(l.StartSend("", SendOptions{ID: "a", Partition: new(0)}))
+	last := must(l.b.StartSend(l.Name(), "", SendOptions{ID: "a", Partition: new(0)}, Forever))
 	stopped := l.startIDs("b")
 	_, err := stopped.Stop()
 	require.ErrorIs(t, err, broker.ErrFull)
@@ -213,20 +213,22 @@ func TestID_ABatchOfDuplicatesNeedsNoRoom(t *testing.T) {
 	l := newLine(t, newBroker(t, 1), "t", 1, 0)
 	batch := l.startIDs("a")
 	must(l.Send(t.Context(), "", SendOptions{ID: "a", Delay: time.Hour}))
-	requirePublished(t, batch, Position{Offset: Delayed})
+	requirePublished(t, batch, Receipt{Offset: Delayed})
 }
 
 // EX-40
 func TestID_ADuplicateFreesTheRoomThatItHasReserved(t *testing.T) {
 	for name, use := range map[string]func(line){
-		"send":      func(l line) { must(l.Send(t.Context(), "", SendOptions{ID: "a", Partition: new(1)})) },
-		"send_many": func(l line) { must(l.StartSendMany([]ProducerRecord{{ID: "a", Partition: new(1)}})) },
+		"send": func(l line) { must(l.Send(t.Context(), "", SendOptions{ID: "a", Partition: new(1)})) },
+		"send_many": func(l line) {
+			must(l.b.StartSendMany(l.Name(), []ProducerRecord{{ID: "a", Partition: new(1)}}, Forever))
+		},
 	} {
 		l := newLine(t, newBroker(t, 2), "t", 2, 0)
 		batch := l.startIDs("a", "b")
 		require.True(t, waits(batch), name)
 		use(l)
-		requirePublished(t, batch, Position{Partition: 1}, Position{Offset: 1})
+		requirePublished(t, batch, Receipt{Partition: 1}, Receipt{Offset: 1})
 	}
 }
 

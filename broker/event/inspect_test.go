@@ -57,13 +57,11 @@ func TestInspect_CountsThePartitionsThatMaxBytesBlocks(t *testing.T) {
 func TestInspect_CountsThePartitionsThatABatchBlocks(t *testing.T) {
 	b := newInspected(t, 2, event.Options{}, 4)
 	sendTo(t, b, "", 0, 0, 0, 1)
-	topic, err := b.Topic("t")
-	require.NoError(t, err)
 	var batch []event.ProducerRecord
 	for _, i := range []int{0, 1, 2, 2, 3} {
 		batch = append(batch, event.ProducerRecord{Partition: &i})
 	}
-	sender, err := topic.StartSendMany(batch)
+	sender, err := b.StartSendMany("t", batch, event.Forever)
 	require.NoError(t, err)
 	assert.Equal(t, event.Blocked{ByBatch: 2}, statusOf(t, b).Blocked)
 	_, err = sender.Stop()

@@ -1,13 +1,42 @@
 package event
 
 import (
+	"context"
+
+	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event/internal/access"
 	"github.com/eventbroker/eventbroker/broker/event/internal/client"
+	"github.com/eventbroker/eventbroker/broker/event/internal/core"
 	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
+	"github.com/eventbroker/eventbroker/broker/event/service"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 func init() {
 	remote.InternalsOf = func(b any) remote.Internals { return internals{b.(*Broker)} }
+
+	access.HomeOfBroker = func(b any) (*core.Broker, *client.Connection) {
+		return &b.(*Broker).local, b.(*Broker).remote
+	}
+	access.HomeOfConsumer = func(c any) (*core.Consumer, *client.Consumer) {
+		return &c.(*Consumer).local, c.(*Consumer).remote
+	}
+	access.NewRemote = func(to remote.Client, limits broker.Limits) any {
+		b := newEmptyBroker()
+		b.remote = client.New(to, limits, b)
+		return b
+	}
+	access.NewService = func(b any, topic, group string, o service.Options) (*service.Service, error) {
+		return b.(*Broker).newService(topic, group, o)
+	}
+	access.NewClosing = func(b any, caller service.Caller) service.Closing { return b.(*Broker).newClosing(caller) }
+	access.CloseNow = func(b any) error { return b.(*Broker).closeNow() }
+	access.Join = func(b any, topic, group, member string, room int) ([]int, int, error) {
+		return b.(*Broker).join(topic, group, member, room)
+	}
+	access.JoinConsumer = func(c any, room int) ([]int, int, error) { return c.(*Consumer).join(room) }
+	access.NoteSend = func(b any, topic string) { b.(*Broker).noteSend(context.Background(), topic) }
+	access.Follow = func(s any, thread service.Thread) { s.(*Sender).follow(thread) }
 }
 
 // internals implements [remote.Internals].

@@ -6,6 +6,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -17,7 +18,7 @@ func waitAs(t *testing.T, b *Broker, group, member string, order Order) <-chan [
 	c := must(must(b.Topic("t")).Consumer(group, member))
 	got := make(chan []ConsumerRecord, 1)
 	go func() {
-		got <- must(c.AppendNext(t.Context(), Taken{}, nil, 1, &NextOptions{Timeout: MaxWait})).Records
+		got <- must(c.next(t.Context(), nil, 1, &base.NextOptions{Timeout: MaxWait})).Records
 	}()
 	synctest.Wait()
 	require.Empty(t, got)

@@ -29,7 +29,3 @@ const Delayed = base.Delayed
 
 // Forever is -1. It is the timeout of a call that waits without limit.
 const Forever = base.Forever
-
-// RecordOverhead is low-level, for the C library, and is 16. [Broker.AppendPollWithin] counts this many bytes for a
-// record in addition to its payload.
-const RecordOverhead = base.RecordOverhead

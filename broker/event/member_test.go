@@ -11,7 +11,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event/internal/access"
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/machine"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
@@ -32,9 +34,9 @@ func (d directClient) Call(_ context.Context, call []byte, _ bool) ([]byte, erro
 
 // A service logs this error as the reason why it has ended.
 func TestFail_OfARemovedMemberBlamesTheMember(t *testing.T) {
-	m, err := NewMachine(1, Options{})
+	m, err := machine.New(1, Options{})
 	require.NoError(t, err)
-	onMachine := NewRemote(directClient{machine: m}, broker.Limits{})
+	onMachine := access.NewRemote(directClient{machine: m}, broker.Limits{}).(*Broker)
 	for home, b := range map[string]*Broker{"memory": newBroker(t, 1), "cluster": onMachine} {
 		_, err := b.Create("t", 1)
 		require.NoError(t, err)

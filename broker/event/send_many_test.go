@@ -46,11 +46,11 @@ func newLine(t *testing.T, b *Broker, name string, partitions int, filled ...int
 }
 
 func (l line) start(partitions ...int) *Sender {
-	return must(l.StartSendMany(recordsFor(partitions...)))
+	return must(l.b.StartSendMany(l.Name(), recordsFor(partitions...), Forever))
 }
 
 func (l line) startOne(partition int) *Sender {
-	return must(l.StartSend("", SendOptions{Partition: recordsFor(partition)[0].Partition}))
+	return must(l.b.StartSend(l.Name(), "", SendOptions{Partition: recordsFor(partition)[0].Partition}, Forever))
 }
 
 func (l line) ack(partition int) {
@@ -63,7 +63,7 @@ func (l line) ack(partition int) {
 func waits(s *Sender) bool { return s.Wait(ended) != nil }
 
 // requirePublished stops a sender whose wait has ended.
-func requirePublished(t *testing.T, s *Sender, want ...Position) {
+func requirePublished(t *testing.T, s *Sender, want ...Receipt) {
 	t.Helper()
 	require.False(t, waits(s))
 	got, err := s.Stop()
@@ -78,7 +78,7 @@ func TestSendMany_ReservesOnlyTheRoomThatItNeeds(t *testing.T) {
 	assert.EqualValues(t, Full, must(l.Publish(0, "")))
 	offsets := must(l.b.PublishMany("t", []Message{msg(1, ""), msg(1, "")}))
 	assert.Equal(t, []int64{0, Full}, offsets, "the batch needs room for one record of two")
-	assert.Equal(t, pos(2, 0), must(l.Send(t.Context(), "", SendOptions{})), "the turn skips reserved room")
+	assert.Equal(t, Receipt{Partition: 2, Offset: 0}, must(l.Send(t.Context(), "", SendOptions{})), "the turn skips reserved room")
 	_, err := l.Send(t.Context(), "", SendOptions{Partition: new(0)})
 	require.ErrorContains(t, err, "keeps its room")
 	_, err = l.SendMany(t.Context(), recordsFor(2, 1), SendManyOptions{})
@@ -86,7 +86,7 @@ func TestSendMany_ReservesOnlyTheRoomThatItNeeds(t *testing.T) {
 	assert.Empty(t, must(l.SendMany(t.Context(), nil, SendManyOptions{})))
 	require.True(t, waits(batch))
 	l.ack(0)
-	requirePublished(t, batch, pos(0, 2), pos(1, 1), pos(0, 3))
+	requirePublished(t, batch, Receipt{Partition: 0, Offset: 2}, Receipt{Partition: 1, Offset: 1}, Receipt{Partition: 0, Offset: 3})
 }
 
 func TestSendMany_AReservationSaysWhichGroupIsBehind(t *testing.T) {
@@ -110,7 +110,7 @@ func TestSendMany_ReservesRoomForRecordsWithoutKeys(t *testing.T) {
 	assert.EqualValues(t, 0, must(l.Publish(2, "")), "the batch leaves room for one record of three")
 	assert.EqualValues(t, Full, must(l.Publish(1, "")))
 	l.ack(0)
-	requirePublished(t, batch, pos(0, 2), pos(1, 2), pos(2, 1))
+	requirePublished(t, batch, Receipt{Partition: 0, Offset: 2}, Receipt{Partition: 1, Offset: 2}, Receipt{Partition: 2, Offset: 1})
 }
 
 func TestSendMany_WaitsInTheOrderOfArrival(t *testing.T) {
@@ -125,11 +125,11 @@ func TestSendMany_WaitsInTheOrderOfArrival(t *testing.T) {
 	isDone := func(s *Sender) bool { return !waits(s) }
 	next := int64(2)
 	for i, size := range []int{1, 2, 1, 2, 1} {
-		var want []Position
+		var want []Receipt
 		for range size {
 			require.False(t, slices.ContainsFunc(senders[i:], isDone), "before sender %d", i)
 			l.ack(0)
-			want = append(want, pos(0, next))
+			want = append(want, Receipt{Partition: 0, Offset: next})
 			next++
 		}
 		requirePublished(t, senders[i], want...)
@@ -145,9 +145,9 @@ func TestSendMany_AStoppedBatchFreesItsRoom(t *testing.T) {
 	_, err := first.Stop()
 	require.ErrorContains(t, err, `full: room for 1 of 2 records in partition 0 of topic "t": `+
 		`group "g" has not acknowledged offset 0 of partition 0`)
-	requirePublished(t, single, pos(0, 1))
-	requirePublished(t, second, pos(1, 0), pos(1, 1))
-	assert.Equal(t, pos(1, 0), must(second.Stop()))
+	requirePublished(t, single, Receipt{Partition: 0, Offset: 1})
+	requirePublished(t, second, Receipt{Partition: 1, Offset: 0}, Receipt{Partition: 1, Offset: 1})
+	assert.Equal(t, Receipt{Partition: 1, Offset: 0}, must(second.Stop()))
 }
 
 func TestSendMany_InAFullBroker(t *testing.T) {
@@ -161,8 +161,8 @@ func TestSendMany_InAFullBroker(t *testing.T) {
 	other.ack(1)
 	require.True(t, waits(batch))
 	other.ack(0)
-	requirePublished(t, batch, pos(0, 1), pos(1, 0))
-	requirePublished(t, later, pos(0, 1))
+	requirePublished(t, batch, Receipt{Partition: 0, Offset: 1}, Receipt{Partition: 1, Offset: 0})
+	requirePublished(t, later, Receipt{Partition: 0, Offset: 1})
 }
 
 func TestSendMany_DueRecordsIgnoreReservations(t *testing.T) {
@@ -172,7 +172,7 @@ func TestSendMany_DueRecordsIgnoreReservations(t *testing.T) {
 	l.ack(0)
 	require.True(t, waits(batch))
 	l.ack(0)
-	requirePublished(t, batch, pos(0, 2), pos(0, 3))
+	requirePublished(t, batch, Receipt{Partition: 0, Offset: 2}, Receipt{Partition: 0, Offset: 3})
 }
 
 // Random senders keep the topics full. Each batch must still get its room before later records have taken more
@@ -282,13 +282,13 @@ func TestSendMany_CopiesItsRecordsAndTakesTheTime(t *testing.T) {
 			{Time: time.UnixMilli(5)},
 		}
 		began := time.Now()
-		batch := must(l.StartSendMany(records))
+		batch := must(l.b.StartSendMany(l.Name(), records, Forever))
 		records[0].Payload = "changed"
 		records[0].Headers[0].Value = "changed"
 		*records[0].Partition = 9
 		time.Sleep(time.Minute)
 		l.ack(0)
-		requirePublished(t, batch, pos(0, 1), pos(0, 2))
+		requirePublished(t, batch, Receipt{Partition: 0, Offset: 1}, Receipt{Partition: 0, Offset: 2})
 		got := must(l.b.Peek("t", "", 0, 0, 2))
 		assert.Equal(t, "a", got[0].Payload)
 		assert.Equal(t, NewAttributes("", []Header{{Name: "h", Value: "v"}}, began), got[0].Attributes)

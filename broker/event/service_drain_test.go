@@ -19,10 +19,7 @@ func TestDrain_ReturnsWhyTheServiceHasFailed(t *testing.T) {
 	deleteTopic := func(b *Broker) (bool, error) { return b.DeleteTopic("t") }
 	deleteGroup := func(b *Broker) (bool, error) { return b.DeleteGroup("t", "g") }
 	leave := func(b *Broker) (bool, error) { return b.Leave("t", "g", "m") }
-	closeBroker := func(b *Broker) (bool, error) {
-		_, err := b.CloseWithWarning()
-		return true, err
-	}
+	closeBroker := func(b *Broker) (bool, error) { return true, b.closeNow() }
 	nothing := func(*Broker) (bool, error) { return true, nil }
 	replaceTopic := func(b *Broker) (bool, error) {
 		_, _ = deleteTopic(b)

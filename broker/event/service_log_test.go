@@ -144,8 +144,8 @@ func TestLog_HasOneLineForTheRetryOfABatch(t *testing.T) {
 
 func TestLog_WarnsOnceOfASettlementAfterTheHandler(t *testing.T) {
 	for name, settle := range map[string]func(*HeldRecord) bool{
-		"retry":   (*HeldRecord).Retry,
-		"reject":  (*HeldRecord).Reject,
+		"retry":   func(r *HeldRecord) bool { return r.RetryBecause("") },
+		"reject":  func(r *HeldRecord) bool { return r.RejectBecause("") },
 		"release": func(r *HeldRecord) bool { return r.Release(0) },
 	} {
 		text := logged(t)

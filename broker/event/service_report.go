@@ -16,8 +16,6 @@ import (
 
 // These methods give a service what it logs about its group.
 
-var _ service.ReportingMember = (*serviceMember)(nil)
-
 var lossTexts = map[base.Loss]string{
 	base.LostAlone:      "the process had only this record",
 	base.LostWithOthers: "the process had other records, too",

@@ -15,10 +15,11 @@ import (
 // If a cluster does not answer, Stop waits for it until ctx ends or the calls time out. With a
 // context that never ends, it waits only a few seconds.
 //
-// Stop may be called several times. If a handler or callback of any service calls it, it does not
-// wait, and returns nil: the service leaves the group when its handlers have finished.
+// Stop may be called several times. If the caller would wait for itself, as a handler of this service would, Stop
+// returns nil at once: the service leaves the group when its handlers have finished. A handler of another service does
+// wait, so it must hold no lock that this service's handlers need.
 func (s *Service) Stop(ctx context.Context) (late []*HeldRecord) {
-	for _, d := range s.rules.StopAndWait(ctx, ctx.Done() != nil, s.stopIfInHandler(ctx)).Late {
+	for _, d := range s.rules.StopAndWait(ctx, ctx.Done() != nil, currentCaller()).Late {
 		late = append(late, &d.Handler.(*handling).record)
 	}
 	return late
@@ -28,26 +29,13 @@ func (s *Service) Stop(ctx context.Context) (late []*HeldRecord) {
 // for delayed records and for retries, and logs that. Stop publishing first.
 //
 // Drain always stops the service, and fails if records are left. The error matches [broker.ErrTimedOut] if ctx has
-// ended, the service was stopped, full dead letters block all records, or a handler or callback has called Drain.
+// ended, the service was stopped, full dead letters block all records, or the caller would wait for itself.
 // Without a deadline, Drain also gives up if a handler waits for room that nobody makes. If the service has failed,
 // the error is that of [Service.Wait], or [broker.ErrDamaged] if damage holds up all records. A topic or group that was
 // deleted before the call is no failure.
 func (s *Service) Drain(ctx context.Context) error {
-	_, err := s.rules.Drain(ctx, ctx.Done() != nil, s.stopIfInHandler(ctx))
+	_, err := s.rules.Drain(ctx, ctx.Done() != nil, currentCaller())
 	return err
-}
-
-// stopIfInHandler returns the caller of Stop or Drain. The code of another service counts as code of s, because these
-// calls promise not to wait in any handler. So it first stops s in that code's own name, for CL-12.
-func (s *Service) stopIfInHandler(ctx context.Context) service.Caller {
-	caller := currentCaller()
-	if caller.Service == nil {
-		return caller
-	}
-	if caller.Service != s.rules {
-		s.rules.StopBy(caller, ctx.Done() != nil)
-	}
-	return service.Caller{Service: s.rules}
 }
 
 // Close finishes the service's work, and then is [Service.Stop] without a limit of time. So it also waits for the
@@ -57,9 +45,8 @@ func (s *Service) stopIfInHandler(ctx context.Context) service.Caller {
 // their handlers send. Retries get as long again, but at least a second. Close does not wait for delays or a paused
 // group, or for room that nobody makes. In a file or on a cluster, the records that wait stay in the group.
 func (s *Service) Close() error {
-	ctx := context.Background()
-	caller := s.stopIfInHandler(ctx)
-	service.NewClosing(s.rules, caller).Wait(ctx, false, caller.Thread)
+	caller := currentCaller()
+	service.NewClosing(s.rules, caller).Wait(context.Background(), false, caller.Thread)
 	return nil
 }
 

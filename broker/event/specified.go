@@ -1,13 +1,17 @@
 package event
 
-import "context"
+import (
+	"context"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+)
 
 // This file has the eight calls of the specification, in its order: New, Create, Join, Leave, Publish, Poll, Ack and
 // Retry. The other files add extensions. Package internal/core has the rules, and its comment says where each one is.
 
-// New is low-level: programs call eventbroker.At, also with "memory:". A broker from New, file.Open or
-// natscluster.Connect orders a new group [ByPartition]. For New, a payload has by default at most 1,024 bytes, and a
-// name 64 characters.
+// New is low-level: programs call eventbroker.At, also with "memory:". A broker from New orders a new group
+// [ByPartition], because the records of Publish have no key. By default, a payload has at most 1,024 bytes, and a name
+// 64 characters.
 //
 // New returns a broker in memory, without topics. Each partition will hold at most capacityPerPartition records, from 1
 // through 1,000, or more with Options.KafkaLimits. It fails with [broker.ErrInvalidArgument] if the capacity or an
@@ -27,7 +31,12 @@ func New(capacityPerPartition int, options Options) (*Broker, error) {
 // It fails with [broker.ErrInvalidArgument] if a name is malformed or the
 // count is out of range, and with [broker.ErrClosed] after [Broker.Close].
 func (b *Broker) Create(topic string, partitionCount int) (bool, error) {
-	return b.logWarning(b.CreateWithWarning(topic, partitionCount))
+	if b.remote == nil {
+		return b.local.Create(topic, partitionCount)
+	}
+	isNew, warning, err := b.remote.Create(topic, partitionCount)
+	b.remote.Log(warning)
+	return isNew, err
 }
 
 // Join is low-level: it adds the member to the group and returns the partitions that the member now owns, in ascending
@@ -42,7 +51,7 @@ func (b *Broker) Create(topic string, partitionCount int) (bool, error) {
 // It fails with [broker.ErrInvalidArgument] if the topic does not exist, a name is malformed or
 // the group is ordered [ByKey], and with [broker.ErrClosed] after [Broker.Close].
 func (b *Broker) Join(topic, group, member string) ([]int, error) {
-	partitions, _, err := b.JoinWithin(topic, group, member, MaxPartitions)
+	partitions, _, err := b.join(topic, group, member, MaxPartitions)
 	return partitions, err
 }
 
@@ -89,8 +98,16 @@ func (b *Broker) Publish(topic string, partition int, payload string) (int64, er
 // It fails with [broker.ErrInvalidArgument] if the topic does not exist, a name
 // is malformed or maxRecords is out of range, and with [broker.ErrClosed] after
 // [Broker.Close].
-func (b *Broker) Poll(topic, group, member string, maxRecords int) ([]Record, error) {
-	return b.AppendPoll(nil, topic, group, member, maxRecords)
+func (b *Broker) Poll(topic, group, member string, maxRecords int) (records []Record, err error) {
+	if b.remote != nil {
+		records, _, err = b.remote.ConsumerForCall(topic, group, member).Poll(nil, maxRecords, base.AnyRoom)
+		return records, err
+	}
+	c, err := b.local.Consumer(topic, group, member)
+	if err == nil {
+		records, _, err = c.Poll(nil, maxRecords, base.AnyRoom)
+	}
+	return records, err
 }
 
 // Ack is low-level: it acknowledges a record that [Broker.Poll] returned to the member, and returns true. The group
@@ -115,7 +132,7 @@ func (b *Broker) Retry(topic, group, member string, partition int, offset int64)
 	return b.settle(topic, group, member, partition, offset, false)
 }
 
-// settle goes straight to the core, as AppendPollWithin does, because consumerForCall would slow down frequent calls.
+// settle goes straight to the core, as Poll does, because consumerForCall would slow down frequent calls.
 func (b *Broker) settle(topic, group, member string, partition int, offset int64, commit bool) (bool, error) {
 	if b.remote != nil {
 		return b.remote.ConsumerForCall(topic, group, member).Settle(partition, offset, commit)

@@ -83,7 +83,7 @@ func NewAttributes(key string, headers []Header, at time.Time) Attributes {
 // It has the methods of [Attributes], and these, of which Settle and Size have a pointer receiver:
 //
 //	Settle(outcome Outcome) Settlement // a settlement of the record for the following call of Next
-//	Size() int                         // the bytes that NextOptions.Room counts for the record
+//	Size() int                         // the bytes that the record takes in a buffer of C
 //	String() string                    // topic/partition/offset and at most 100 bytes of the payload
 type ConsumerRecord = base.ConsumerRecord
 
@@ -189,7 +189,7 @@ type GroupDescription = base.GroupDescription
 //	Committed   int64     // offset of the first record that the group has not acknowledged
 //	Lag         int       // number of records from there on, plus dead letters that are delivered again
 //	Attempts    int       // how often the record at Committed has failed
-//	DeadLetters int       // number of records that DeadLetters returns
+//	DeadLetters int       // number of records that Failures returns
 //	InFlight    bool      // whether a record is in flight
 //	Since       time.Time // when Next returned that record; zero if another call did
 type GroupPartition = base.GroupPartition

@@ -204,7 +204,7 @@ func TestNext_PassesOn(t *testing.T) {
 				ends := make(chan string)
 				for _, timeout := range []time.Duration{time.Minute, time.Minute, 10 * time.Second} {
 					go func() {
-						taken, _ := c.AppendNext(t.Context(), Taken{}, nil, 1, &NextOptions{Timeout: timeout})
+						taken, _ := c.next(t.Context(), nil, 1, &base.NextOptions{Timeout: timeout})
 						ends <- fmt.Sprint(time.Since(began), ": ", len(taken.Records))
 					}()
 					synctest.Wait()
@@ -290,7 +290,7 @@ func stormWorker(ctx context.Context, c *Consumer, leaves, blocksThread bool, ac
 		if len(done) > 0 { // otherwise the call that settles the last record would wait for ever
 			wait, cancel = context.WithTimeout(ctx, time.Duration(rand.IntN(50))*time.Microsecond)
 		}
-		taken, err := c.AppendNext(wait, Taken{}, done, 1, &NextOptions{Timeout: Forever, BlockThread: blocksThread})
+		taken, err := c.next(wait, done, 1, &base.NextOptions{Timeout: Forever, BlockThread: blocksThread})
 		cancel()
 		if errors.Is(err, broker.ErrInvalidArgument) || (leaves && rand.IntN(100) == 0) {
 			_, _ = c.Leave()

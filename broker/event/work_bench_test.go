@@ -20,34 +20,22 @@ func BenchmarkWork(b *testing.B) {
 			_, _ = broker.Ack("t", "billing", "m", 0, records[0].Offset)
 		}
 	})
-	b.Run("append", func(b *testing.B) {
-		broker := benchBroker(b, 1)
-		join(b, broker, "billing")
-		dst := make([]Record, 0, 1)
-		for b.Loop() {
-			_, _ = broker.Publish("t", 0, payload100)
-			records, _ := broker.AppendPoll(dst, "t", "billing", "m", 1)
-			_, _ = broker.Ack("t", "billing", "m", 0, records[0].Offset)
-		}
-	})
 	b.Run("handles", func(b *testing.B) {
 		topic, _ := benchBroker(b, 1).Topic("t")
 		consumer, _ := topic.Join("billing", "m")
-		dst := make([]Record, 0, 1)
 		for b.Loop() {
 			_, _ = topic.Publish(0, payload100)
-			records, _ := consumer.AppendPoll(dst, 1)
+			records, _ := consumer.Poll(1)
 			_, _ = consumer.Ack(0, records[0].Offset)
 		}
 	})
 	b.Run("next", func(b *testing.B) {
 		topic, _ := benchBroker(b, 1).Topic("t")
 		consumer, _ := topic.Join("billing", "m")
-		dst := Taken{Settled: make([]int, 0, 1), Records: make([]ConsumerRecord, 0, 1)}
 		done := make([]Settlement, 0, 1)
 		for b.Loop() {
 			_, _ = topic.Publish(0, payload100)
-			taken, _ := consumer.AppendNext(context.Background(), dst, done, 1, &NextOptions{})
+			taken, _ := consumer.Next(context.Background(), done, 1)
 			done = append(done[:0], taken.Records[0].Settle(Ack))
 		}
 	})
@@ -62,8 +50,7 @@ func BenchmarkWork(b *testing.B) {
 	})
 }
 
-// A batch does W once in each of MaxPartitions partitions, and reuses its
-// memory.
+// A batch does W once in each of MaxPartitions partitions.
 type batch struct {
 	messages  []Message
 	offsets   []int64
@@ -81,13 +68,13 @@ func newBatch() *batch {
 }
 
 func (w *batch) work(b *testing.B, events *Broker) {
-	w.offsets, _ = events.AppendPublishMany(w.offsets[:0], "t", w.messages)
-	w.records, _ = events.AppendPoll(w.records[:0], "t", "billing", "m", MaxPartitions)
+	w.offsets, _ = events.PublishMany("t", w.messages)
+	w.records, _ = events.Poll("t", "billing", "m", MaxPartitions)
 	w.positions = w.positions[:0]
 	for _, r := range w.records {
 		w.positions = append(w.positions, Position{Partition: r.Partition, Offset: r.Offset})
 	}
-	w.acked, _ = events.AppendAckMany(w.acked[:0], "t", "billing", "m", w.positions)
+	w.acked, _ = events.AckMany("t", "billing", "m", w.positions)
 	if len(w.acked) != MaxPartitions {
 		b.Fatal("not acknowledged")
 	}

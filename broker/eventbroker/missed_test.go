@@ -53,7 +53,6 @@ func checkMissed(t *testing.T, address string) {
 		"oldest":    func(g string) { must(b.CreateGroup("t", g, event.Oldest)) },
 		"time":      func(g string) { must(b.CreateGroup("t", g, event.StartAt(time.Now().Add(-time.Hour)))) },
 		"join":      func(g string) { must(b.Join("t", g, "m")) },
-		"join-new":  func(g string) { must(must(must(b.Topic("t")).JoinNew(g, "m")).Leave()) },
 		"join-with": func(g string) { must(b.JoinWith("t", g, "m", event.Rules{})); must(b.Leave("t", g, "m")) },
 		"serve": func(g string) {
 			handler := func(context.Context, *event.HeldRecord) error { return nil }

@@ -30,8 +30,8 @@ func checkReject(t *testing.T, address string) {
 	}, event.ServeOptions{Prefetch: 64}))
 	defer s.Stop(t.Context())
 	require.NoError(t, s.WaitIdle(t.Context()))
-	letters := must(b.DeadLetters("t", "g"))
+	letters := must(b.Failures("t", "g"))
 	require.Len(t, letters, 1)
-	assert.Equal(t, "bad", letters[0].Payload)
-	assert.Equal(t, 1, letters[0].Attempt)
+	assert.Equal(t, "bad", letters[0].Record.Payload)
+	assert.Equal(t, 1, letters[0].Record.Attempt)
 }

@@ -45,7 +45,6 @@ func checkUnknown(t *testing.T, address string) {
 
 	for group, list := range map[string]func(group string) any{
 		"biling":  func(g string) any { return must(b.Failures("orders", g)) },
-		"dead":    func(g string) any { return must(b.DeadLetters("orders", g)) },
 		"after":   func(g string) any { return must(b.FailuresAfter("orders", g, 0, 1)) },
 		"pending": func(g string) any { return must(b.Pending("orders", g, 1)) },
 		"peek":    func(g string) any { return must(b.Peek("orders", g, 0, 0, 1)) },

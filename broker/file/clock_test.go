@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
@@ -90,7 +91,7 @@ func TestClock_AWaitingCallNotices(t *testing.T) {
 	taken := make(chan event.Taken)
 	go func() {
 		consumer := must(must(b.Topic("t")).Consumer("g", "new"))
-		taken <- must(consumer.AppendNext(ctx, event.Taken{}, nil, 1, &event.NextOptions{Timeout: event.Forever}))
+		taken <- must(private.Next(ctx, consumer, event.Taken{}, nil, 1, &private.NextOptions{Timeout: event.Forever}))
 	}()
 	eventually(t, "the call waits", func() bool {
 		c.mu.Lock()

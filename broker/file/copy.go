@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
-	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
@@ -91,7 +91,7 @@ func ReadInstant(path string, o Options, read remote.Meter, use func(*Instant) e
 // like [remote.Copyable.Import]. size becomes its Size.
 func NewInstant(s remote.Settings, snapshot any, size int64) (*Instant, error) {
 	blocks := snapshot.(remote.Streamed)
-	m, err := event.NewFileMachine(s.Limit, broker.Options(s.Limits), blocks, codec.Latest, nil)
+	m, err := private.NewFileMachine(s.Limit, broker.Options(s.Limits), blocks, codec.Latest, nil)
 	if err != nil {
 		return nil, err
 	}

@@ -16,6 +16,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 )
 
 // A sighting says that a program has learned the offset of a record, as its sender or its handler.
@@ -27,21 +28,21 @@ type sighting struct {
 }
 
 // sendsUnderLoad are the kinds of senders. Each returns when its record counts as sent.
-var sendsUnderLoad = []func(ctx context.Context, b *event.Broker, payload string) event.Position{
-	func(ctx context.Context, b *event.Broker, payload string) event.Position {
+var sendsUnderLoad = []func(ctx context.Context, b *event.Broker, payload string) event.Receipt{
+	func(ctx context.Context, b *event.Broker, payload string) event.Receipt {
 		return must(b.Send(ctx, "t", payload, event.SendOptions{Timeout: event.Forever}))
 	},
-	func(ctx context.Context, b *event.Broker, payload string) event.Position {
+	func(ctx context.Context, b *event.Broker, payload string) event.Receipt {
 		batch := []event.ProducerRecord{{Payload: payload}}
 		return must(b.SendMany(ctx, "t", batch, event.SendManyOptions{Timeout: event.Forever}))[0]
 	},
-	func(ctx context.Context, b *event.Broker, payload string) event.Position {
+	func(ctx context.Context, b *event.Broker, payload string) event.Receipt {
 		o := event.SendOptions{Timeout: event.Forever}
-		at, err := b.Send(event.WithSyncLater(ctx), "t", payload, o)
+		at, err := b.Send(private.WithSyncLater(ctx), "t", payload, o)
 		if err != nil {
 			return must(b.Send(ctx, "t", payload, o))
 		}
-		return must(at, b.AwaitSends())
+		return must(at, private.AwaitSends(b))
 	},
 }
 
@@ -158,7 +159,7 @@ func TestSyncLater(t *testing.T) {
 		must(b.Create("t", 1))
 		for range 3 {
 			soon(t, b, func() bool {
-				_, err := b.Send(event.WithSyncLater(t.Context()), "t", "x", event.SendOptions{})
+				_, err := b.Send(private.WithSyncLater(t.Context()), "t", "x", event.SendOptions{})
 				return err == nil
 			})
 		}
@@ -167,24 +168,24 @@ func TestSyncLater(t *testing.T) {
 	}
 	t.Run("one wait serves all sends", func(t *testing.T) {
 		disk, b := open(t)
-		require.NoError(t, b.AwaitSends())
+		require.NoError(t, private.AwaitSends(b))
 		assert.EqualValues(t, 3, must(disk.restart(t).Describe("t")).Partitions[0].Next)
 	})
 	t.Run("after Close", func(t *testing.T) {
 		disk, b := open(t)
 		require.NoError(t, b.Close())
-		require.NoError(t, b.AwaitSends())
+		require.NoError(t, private.AwaitSends(b))
 		assert.EqualValues(t, 3, must(disk.restart(t).Describe("t")).Partitions[0].Next)
 	})
 	t.Run("the sync fails", func(t *testing.T) {
 		disk, b := open(t)
 		disk.locked(func() { disk.refuse = refuseSyncs })
-		require.ErrorIs(t, b.AwaitSends(), broker.ErrUnknownOutcome)
+		require.ErrorIs(t, private.AwaitSends(b), broker.ErrUnknownOutcome)
 	})
 	t.Run("the sync of Close fails", func(t *testing.T) {
 		disk, b := open(t)
 		disk.locked(func() { disk.refuse = refuseSyncs })
 		require.ErrorIs(t, b.Close(), broker.ErrStorage)
-		require.ErrorIs(t, b.AwaitSends(), broker.ErrUnknownOutcome)
+		require.ErrorIs(t, private.AwaitSends(b), broker.ErrUnknownOutcome)
 	})
 }

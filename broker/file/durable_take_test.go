@@ -12,6 +12,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 	"github.com/eventbroker/eventbroker/broker/event/service"
 )
 
@@ -75,7 +76,7 @@ var waysToTake = map[string]func(t *testing.T, b *event.Broker) (take func() str
 }
 
 func joinService(t *testing.T, b *event.Broker, o service.Options) *service.Service {
-	s, _, err := b.NewService("t", "g", o)
+	s, err := private.NewService(b, "t", "g", o)
 	require.NoError(t, err)
 	t.Cleanup(s.Close)
 	must(s.Join(t.Context()))
@@ -139,7 +140,7 @@ func TestLossOfPower_KeepsTheOffsetThatACrashHasMadeRoomFor(t *testing.T) {
 	must(sender.Publish("t", 0, "old"))
 	must(sender.StartSend("t", "new", event.SendOptions{}, time.Hour))
 	must(worker.Join("t", "g", "w"))
-	for len(must(sender.DeadLetters("t", "g"))) == 0 {
+	for len(must(sender.Failures("t", "g"))) == 0 {
 		crashing, c := connect(t, path, Options{NoSync: true}, tuned)
 		must(crashing.JoinWith("t", "g", "m", event.Rules{MaxAttempts: 1})) // it comes before w
 		eventually(t, "m gets the record", func() bool {

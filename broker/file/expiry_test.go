@@ -45,6 +45,6 @@ func TestSendMany_OfAStoppedProcessEndsWithItsTimeout(t *testing.T) {
 	position, err := b.Send(t.Context(), "t", "behind", event.SendOptions{Timeout: time.Hour})
 	assert.ErrorIs(t, resume(), broker.ErrFull)
 	require.NoError(t, err)
-	assert.Equal(t, event.Position{Offset: 1}, position)
+	assert.Equal(t, event.Receipt{Offset: 1}, position)
 	assert.EqualValues(t, 2, must(openTuned(t, path, Options{}, ledgerTuning()).Inspect("t")).Sent)
 }

@@ -213,7 +213,7 @@ func TestFullDisk(t *testing.T) {
 	for settle("fails", event.Reject) != event.NoRoom {
 		rejected++
 	}
-	deadLetters := must(b.DeadLetters("t", "fails"))
+	deadLetters := must(b.Failures("t", "fails"))
 	assert.Positive(t, rejected)
 	assert.Len(t, deadLetters, rejected)
 	must(b.Join("t", "works", "m"))

@@ -175,7 +175,7 @@ func TestSeekTo_ReadsOnlyTheBlockWithTheTime(t *testing.T) {
 	}
 	_, err := b.SeekTo("t", "g", 20)
 	require.ErrorIs(t, err, broker.ErrDamaged)
-	_, err = b.CreateGroup("t", "new", 20)
+	_, err = b.CreateGroup("t", "new", event.Start(20))
 	require.ErrorIs(t, err, broker.ErrDamaged)
 	assert.Equal(t, []string{"g", "keeps-all"}, must(b.Groups("t")))
 }

@@ -76,7 +76,7 @@ func TestIDs_ASenderGetsTheirRoom(t *testing.T) {
 	sender := must(b.StartSend("t", "", event.SendOptions{}, event.Forever))
 	must(b.SetIDWindow("t", 300*time.Millisecond))
 	require.NoError(t, sender.Wait(t.Context()))
-	assert.Equal(t, event.Position{Offset: 2}, must(sender.Stop()))
+	assert.Equal(t, []event.Receipt{{Offset: 2}}, must(sender.Stop()))
 }
 
 func lostOf(d remote.Damage, kind remote.LossKind) (count int64) {

@@ -27,7 +27,7 @@ type ledger struct {
 }
 
 type sentRecord struct {
-	event.Position
+	event.Receipt
 	payload, key string
 	time         time.Time
 }
@@ -81,11 +81,11 @@ func (l *ledger) step(b *event.Broker) {
 	case n < 98:
 		l.take(b, group)
 	default:
-		letters := must(b.DeadLetters("t", group))
+		letters := must(b.Failures("t", group))
 		letters = letters[:len(letters)/2]
 		must(b.Redeliver("t", group, event.Deliveries(letters)))
 		for _, r := range letters {
-			l.fates[group][numberOf(r.Payload)] = redelivered
+			l.fates[group][numberOf(r.Record.Payload)] = redelivered
 		}
 	}
 }
@@ -102,7 +102,7 @@ func (l *ledger) send(b *event.Broker, isDelayed bool) {
 	} else if isDelayed {
 		o.NotBefore = r.time.Add(delay)
 	}
-	r.Position = must(b.Send(context.Background(), "t", r.payload, o))
+	r.Receipt = must(b.Send(context.Background(), "t", r.payload, o))
 	l.sent = append(l.sent, r)
 }
 
@@ -148,7 +148,10 @@ func (l *ledger) drainAll(b *event.Broker) map[string]handout {
 	all := map[string]handout{}
 	history := historyOf(b)
 	for _, group := range slices.Sorted(maps.Keys(l.groups)) {
-		h := handout{dead: must(b.DeadLetters("t", group)), history: history, wasPaused: must(b.Resume("t", group))}
+		h := handout{history: history, wasPaused: must(b.Resume("t", group))}
+		for _, failure := range must(b.Failures("t", group)) {
+			h.dead = append(h.dead, failure.Record)
+		}
 		var acks []event.Settlement
 		for idle := 0; idle < 3; { // a call may only move records
 			records := must(b.NextAt("t", group, "m", acks, 64, time.Now().AddDate(1, 0, 0))).Records
@@ -204,7 +207,7 @@ func (l *ledger) compare(group string, got handout, d *remote.Damage) (missing [
 		}
 		unexplained[sent.Partition]++
 		if isExact && was == owed && sent.Offset != event.Delayed && !isListed(d, group, sent) {
-			return nil, fmt.Errorf("record %d at %v is missing, and not listed", n, sent.Position)
+			return nil, fmt.Errorf("record %d at %v is missing, and not listed", n, sent.Receipt)
 		}
 	}
 	for _, loss := range d.Losses {

@@ -15,12 +15,13 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 	"github.com/eventbroker/eventbroker/broker/event/service"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 	"github.com/eventbroker/eventbroker/broker/internal/stopwatch"
 )
 
-var notWaiting = event.WithoutWaiting(context.Background())
+var notWaiting = private.WithoutWaiting(context.Background())
 
 // roomy returns a tuning with a long journal, and without syncs in the background.
 func roomy(disk *fakeDisk) tuning {
@@ -153,11 +154,11 @@ func TestWithoutWaiting_WithSync(t *testing.T) {
 		must(b.Publish("t", 0, "first"))
 		consumer := must(must(b.Topic("t")).Join("g", "m"))
 		require.ErrorIs(t, trySend(b, "refused"), broker.ErrWouldWait)
-		_, err := consumer.AppendNext(event.WithSyncLater(t.Context()), event.Taken{}, nil, 1, &event.NextOptions{})
+		_, err := private.Next(private.WithSyncLater(t.Context()), consumer, event.Taken{}, nil, 1, &private.NextOptions{})
 		require.ErrorIs(t, err, broker.ErrWouldWait, "the disk might lack the record")
 		ack := []event.Settlement{must(consumer.Next(t.Context(), nil, 1)).Records[0].Settle(event.Ack)}
 		settles := func() bool {
-			_, err := consumer.AppendNext(notWaiting, event.Taken{}, ack, 0, &event.NextOptions{})
+			_, err := private.Next(notWaiting, consumer, event.Taken{}, ack, 0, &private.NextOptions{})
 			return !errors.Is(err, broker.ErrWouldWait)
 		}
 		if o.Sync {
@@ -178,7 +179,7 @@ func TestTryNext(t *testing.T) {
 		for range 3 {
 			must(b.Publish("t", 0, "x"))
 		}
-		s, _, err := b.NewService("t", "g", service.Options{Workers: 1, Prefetch: prefetch})
+		s, err := private.NewService(b, "t", "g", service.Options{Workers: 1, Prefetch: prefetch})
 		require.NoError(t, err)
 		must(s.Join(t.Context()))
 		var step service.Step
@@ -219,7 +220,7 @@ func TestWithoutWaiting_DropsNoPostponedCall(t *testing.T) {
 	path := damagedFile(t, 2, event.ByPartition, func(b *event.Broker) { fillPartitions(b, 2, event.SendOptions{}) })
 	b, c := connect(t, path, Options{NoSync: true, Logger: slog.New(slog.DiscardHandler)}, roomy(&fakeDisk{}))
 	must(b.Join("t", "g", "m"))
-	postponing := event.NewRemote(postponingClient{c}, c.settings.Limits)
+	postponing := private.NewRemote(postponingClient{c}, c.settings.Limits)
 	for range recordsOfAPartition {
 		var acks []event.Settlement
 		for _, r := range must(b.NextAt("t", "g", "m", nil, 2, time.Now())).Records {
@@ -247,7 +248,7 @@ func TestWithoutWaiting_DoesNotRepeatItself(t *testing.T) {
 	}
 	must(b.Send(t.Context(), "t", "other", event.SendOptions{Key: "other"}))
 	next := func(ctx context.Context, settlements ...event.Settlement) (event.Taken, error) {
-		return consumer.AppendNext(ctx, event.Taken{}, settlements, 1, &event.NextOptions{})
+		return private.Next(ctx, consumer, event.Taken{}, settlements, 1, &private.NextOptions{})
 	}
 	first := must(next(t.Context())).Records[0]
 	var writes int

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
 
@@ -18,7 +19,7 @@ import (
 func callAsService(c *client, operation, topic string, records ...event.Position) (result []byte) {
 	var call []byte
 	recorder := &sampleClient{client: c, detour: func(encoded []byte) { call = encoded }}
-	_, _ = event.NewRemote(recorder, c.settings.Limits).AckMany(topic, "work", "worker", records)
+	_, _ = private.NewRemote(recorder, c.settings.Limits).AckMany(topic, "work", "worker", records)
 	call = bytes.Replace(call, codec.Latest.Append(nil, "ack_many"), codec.Latest.Append(nil, operation), 1)
 	return must(c.Call(context.Background(), call, false))
 }

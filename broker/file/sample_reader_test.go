@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/codec/codectest"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
@@ -52,7 +53,7 @@ func answersOf(t *testing.T, level codec.Level, file []byte) string {
 		limits := local.saved.Settings.Limits
 		r.print("capacity", local.saved.Settings.Capacity, "limits", limits.MaxPayload, limits.Binary,
 			limits.KafkaLimits, limits.MaxBytes)
-		r.Broker = event.NewRemote(localClient{localState: local}, limits)
+		r.Broker = private.NewRemote(localClient{localState: local}, limits)
 		r.describe("as the writer has left it")
 
 		var warnings bytes.Buffer

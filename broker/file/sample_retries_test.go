@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
 
@@ -27,7 +28,7 @@ func joinRetrier(t *testing.T, c *client, topic string, order event.Order) {
 		require.Equal(t, 1, bytes.Count(call, encode(0)))
 		return bytes.Replace(call, encode(0), encode(35*time.Minute), 1)
 	}}
-	must(event.NewRemote(editor, c.settings.Limits).JoinWith(topic, "work", "retrier", rules))
+	must(private.NewRemote(editor, c.settings.Limits).JoinWith(topic, "work", "retrier", rules))
 }
 
 // retryByTime leaves a record and a redelivery that have failed twice, each with a new record behind it. The id window

@@ -18,6 +18,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
@@ -114,7 +115,7 @@ func (w *sampleWriter) killedAndClosed() (killed, closed []byte) {
 func (w *sampleWriter) connect() (*event.Broker, *sampleClient) {
 	_, c := connect(w.t, w.path, w.options, w.tuning)
 	wrapped := &sampleClient{client: c}
-	b := event.NewRemote(wrapped, c.settings.Limits)
+	b := private.NewRemote(wrapped, c.settings.Limits)
 	w.brokers = append(w.brokers, b)
 	w.t.Cleanup(func() { _ = b.Close() })
 	return b, wrapped
@@ -203,7 +204,7 @@ func (w *sampleWriter) poll(b *event.Broker) {
 	must(b.AckMany(orders, "audit", "poller",
 		[]event.Position{{Partition: polled[2].Partition, Offset: polled[2].Offset}}))
 	must(b.Poll(orders, "audit", "poller", 1))
-	must(must(b.Topic(orders)).JoinNew("audit", "second"))
+	must(b.Join(orders, "audit", "second"))
 	must(b.DeleteGroup(orders, "obsolete"))
 }
 

@@ -82,7 +82,7 @@ func TestSendMany_ADeadProcessReservesNothing(t *testing.T) {
 	kill(dead, c)
 	eventually(t, "the record behind the batch is published", func() bool { return must(b.Inspect("t")).Sent == 2 })
 	require.NoError(t, behind.Wait(t.Context()))
-	assert.Equal(t, event.Position{Offset: 1}, must(behind.Stop()))
+	assert.Equal(t, []event.Receipt{{Offset: 1}}, must(behind.Stop()))
 }
 
 // The batch is in every checkpoint while it waits, and its positions are there afterwards.
@@ -104,5 +104,5 @@ func TestFullDisk_WithAWaitingBatch(t *testing.T) {
 		must(b.Poll("t", "g", "m", 1))
 		require.True(t, must(b.Ack("t", "g", "m", 0, offset)))
 	}
-	assert.Equal(t, event.Position{Offset: 2*records - 1}, must(batch.Stop())[records-1])
+	assert.Equal(t, event.Receipt{Offset: 2*records - 1}, must(batch.Stop())[records-1])
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/osfile"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
@@ -34,7 +35,7 @@ func View(path string, o Options) (*event.Broker, error) {
 	if err := o.match(has, path); err != nil {
 		return nil, err
 	}
-	return event.NewRemote(v, has.Limits), nil
+	return private.NewRemote(v, has.Limits), nil
 }
 
 // A viewer is a [remote.Client] that connects only when it must. It has the file open only during a call, so a backup
@@ -131,7 +132,7 @@ func (v *viewer) Call(ctx context.Context, call []byte, keepTrying bool) ([]byte
 	var result remote.Result
 	var c *client
 	var err error
-	if event.IsQuery(&e.Entry) {
+	if private.IsQuery(&e.Entry) {
 		c, err = v.read(func(local *localState) { result = local.apply(&e).Result })
 	} else {
 		c, err = v.connect()

@@ -14,6 +14,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 	"github.com/eventbroker/eventbroker/broker/internal/futex"
 	"github.com/eventbroker/eventbroker/broker/internal/osfile"
 )
@@ -88,8 +89,8 @@ func (r *waitingRoom) beginWait(w *waitingWorker) {
 	ctx, cancel := context.WithCancel(r.t.Context())
 	w.cancel = cancel
 	go func() {
-		o := event.NextOptions{Timeout: event.Forever, BlockThread: r.onThread}
-		taken, _ := w.consumer.AppendNext(ctx, event.Taken{}, nil, 1, &o)
+		o := private.NextOptions{Timeout: event.Forever, BlockThread: r.onThread}
+		taken, _ := private.Next(ctx, w.consumer, event.Taken{}, nil, 1, &o)
 		w.taken <- taken.Records
 	}()
 }
@@ -442,8 +443,8 @@ func truncateDuringWaits(t *testing.T, onThread bool, shortest time.Duration) (_
 	service, waited := make(chan error, 1), make(chan error, 1)
 	go func() { service <- s.Wait(context.Background()) }()
 	go func() {
-		o := event.NextOptions{Timeout: event.Forever, BlockThread: onThread}
-		_, err := consumer.AppendNext(context.Background(), event.Taken{}, nil, 1, &o)
+		o := private.NextOptions{Timeout: event.Forever, BlockThread: onThread}
+		_, err := private.Next(context.Background(), consumer, event.Taken{}, nil, 1, &o)
 		waited <- err
 	}()
 	eventually(t, "both wait", func() bool {

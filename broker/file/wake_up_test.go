@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 )
 
 // A crowd has workers whose connections never check the file by themselves. It sends a few records in each round, and
@@ -119,11 +120,11 @@ func (c *crowd) startWorker(b *event.Broker, group, name string, stays bool) {
 		for c.t.Context().Err() == nil {
 			ctx, cancel := context.WithCancel(c.t.Context())
 			current.Store(&cancel)
-			o := event.NextOptions{Timeout: event.Forever, BlockThread: random.IntN(2) == 0}
+			o := private.NextOptions{Timeout: event.Forever, BlockThread: random.IntN(2) == 0}
 			if random.IntN(3) == 0 {
 				o.Timeout = time.Millisecond
 			}
-			taken, err := consumer.AppendNext(ctx, event.Taken{}, nil, 1, &o)
+			taken, err := private.Next(ctx, consumer, event.Taken{}, nil, 1, &o)
 			cancel()
 			for _, r := range taken.Records {
 				_, err = consumer.Next(context.Background(), []event.Settlement{r.Settle(event.Ack)}, 0)

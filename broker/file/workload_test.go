@@ -97,7 +97,7 @@ func (w *workload) choose() func(*event.Broker) error {
 }
 
 func removeDeadLetters(b *event.Broker, group string, again bool) error {
-	deadLetters, err := b.DeadLetters("t", group)
+	deadLetters, err := b.Failures("t", group)
 	if err == nil && again {
 		_, err = b.Redeliver("t", group, event.Deliveries(deadLetters))
 	} else if err == nil {
@@ -144,11 +144,12 @@ func stateOf(b *event.Broker) (string, error) {
 		for _, p := range g.Partitions {
 			state += fmt.Sprint(" ", g.Name, " ", p.Committed, "+", p.Lag)
 		}
-		deadLetters, err := b.DeadLetters("t", g.Name)
+		deadLetters, err := b.Failures("t", g.Name)
 		if err != nil {
 			return "", err
 		}
-		for _, r := range deadLetters {
+		for _, failure := range deadLetters {
+			r := failure.Record
 			state += fmt.Sprint(" ", r.Partition, "/", r.Offset, r.Payload == payloadAt(r.Partition, r.Offset))
 		}
 	}

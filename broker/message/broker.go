@@ -174,14 +174,14 @@ func size(payload string) int64 { return int64(broker.RecordBytes + len(payload)
 // It fails with [broker.ErrInvalidArgument] if the topic does not exist or the
 // group's name is malformed, and with [broker.ErrClosed] after [Broker.Close].
 func (b *Broker) Poll(topic, group string) (d Delivery, waits bool, err error) {
-	return b.PollWithin(topic, group, math.MaxInt)
+	return b.pollWithin(topic, group, math.MaxInt)
 }
 
-// PollWithin is [Broker.Poll] for a caller with a limited buffer. room is the size of
+// pollWithin is [Broker.Poll] for a caller with a limited buffer. room is the size of
 // the buffer in bytes. If the payload is longer, the message is returned but does not
 // count as delivered: poll again with a larger buffer. If room is negative, even an
 // empty payload is too long.
-func (b *Broker) PollWithin(topic, group string, room int) (d Delivery, waits bool, err error) {
+func (b *Broker) pollWithin(topic, group string, room int) (d Delivery, waits bool, err error) {
 	if b.remote != nil {
 		p, err := callCluster[polled](b, call{Op: "poll", Topic: topic, Group: group, Room: room})
 		return p.Delivery, p.Waits, err

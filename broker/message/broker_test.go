@@ -110,7 +110,7 @@ func TestEveryCallFailsAfterClose(t *testing.T) {
 
 func TestPollWithinDeliversNothingWithoutRoom(t *testing.T) {
 	b := brokerWith(t, 2, "payload")
-	d, waits, err := b.PollWithin("t", "g", len("payload")-1)
+	d, waits, err := b.pollWithin("t", "g", len("payload")-1)
 	require.NoError(t, err)
 	require.True(t, waits)
 	require.Len(t, d.Payload, len("payload"), "the caller needs the length")
@@ -119,7 +119,7 @@ func TestPollWithinDeliversNothingWithoutRoom(t *testing.T) {
 		require.NoError(t, err)
 		require.False(t, acked)
 	}
-	d, waits, err = b.PollWithin("t", "g", len("payload"))
+	d, waits, err = b.pollWithin("t", "g", len("payload"))
 	require.NoError(t, err)
 	require.True(t, waits)
 	require.Equal(t, Delivery{"t", 0, "payload", 1}, d)
@@ -127,7 +127,7 @@ func TestPollWithinDeliversNothingWithoutRoom(t *testing.T) {
 
 func TestPollWithinNegativeRoomDeliversNothing(t *testing.T) {
 	b := brokerWith(t, 2, "")
-	_, waits, err := b.PollWithin("t", "g", -1)
+	_, waits, err := b.pollWithin("t", "g", -1)
 	require.NoError(t, err)
 	require.True(t, waits)
 	acked, err := b.Ack("t", "g", 0, 1)

@@ -27,6 +27,8 @@ type polled struct {
 	Waits    bool
 }
 
+func init() { remote.PollMessage = (*Broker).pollWithin }
+
 // NewRemote is for package cluster. It returns a broker that passes all calls to the client.
 func NewRemote(client remote.Client, limits broker.Limits) *Broker {
 	return &Broker{limits: limits, remote: client, topics: map[string]*topic{}}
@@ -94,7 +96,7 @@ func (c *call) apply(b *Broker) (any, error) {
 	case "publish":
 		return b.Publish(c.Topic, c.Payload)
 	case "poll":
-		d, waits, err := b.PollWithin(c.Topic, c.Group, c.Room)
+		d, waits, err := b.pollWithin(c.Topic, c.Group, c.Room)
 		return polled{Delivery: d, Waits: waits}, err
 	case "ack":
 		return b.Ack(c.Topic, c.Group, c.Offset, c.Attempt)

@@ -19,6 +19,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 	"github.com/eventbroker/eventbroker/broker/file"
 	"github.com/eventbroker/eventbroker/broker/internal/archive"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
@@ -101,7 +102,7 @@ func requireOneInstant(t *testing.T, source Home, each func(), check func(backup
 	})
 	load.Go(func() {
 		for worker := must(must(b.Topic("first")).Consumer("g", "m")); ctx.Err() == nil; {
-			taken, _ := worker.AppendNext(ctx, event.Taken{}, nil, 1, &event.NextOptions{Timeout: time.Second})
+			taken, _ := private.Next(ctx, worker, event.Taken{}, nil, 1, &private.NextOptions{Timeout: time.Second})
 			for _, r := range taken.Records {
 				must(b.SettleWith("first", "g", "m", r.Settle([]event.Outcome{event.Ack, event.Reject}[r.Offset%2]), "",
 					time.Time{}))

@@ -23,6 +23,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/admin"
 	"github.com/eventbroker/eventbroker/broker/admin/web"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
@@ -441,7 +442,7 @@ func TestSilentBroker_CollectsFewCalls(t *testing.T) {
 	for query, calls := range map[string]int64{"overview": 1, "pending" + billing: 8} {
 		bubble.Test(t, func(t *testing.T) {
 			client := &silentClient{release: make(chan struct{})}
-			s := siteOf(t, event.NewRemote(client, broker.Limits{}), web.Options{})
+			s := siteOf(t, private.NewRemote(client, broker.Limits{}), web.Options{})
 			start := time.Now()
 			for range 2 {
 				var tabs sync.WaitGroup

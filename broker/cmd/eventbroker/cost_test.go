@@ -13,6 +13,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
@@ -44,11 +45,11 @@ func (m *meter) cost(work func()) (calls, bytes int) {
 
 // newMetered returns a fixture with the group billing. It has no home, so commands cannot open it.
 func newMetered(t *testing.T) (*fixture, *meter) {
-	stateMachine, err := event.NewMachine(100_000, event.Options{KafkaLimits: true})
+	stateMachine, err := private.NewMachine(100_000, event.Options{KafkaLimits: true})
 	require.NoError(t, err)
 	m := &meter{stateMachine: stateMachine}
 	f := &fixture{
-		Broker: event.NewRemote(m, broker.Limits{MaxPayload: broker.DefaultMaxPayload}),
+		Broker: private.NewRemote(m, broker.Limits{MaxPayload: broker.DefaultMaxPayload}),
 		t:      t,
 		then:   time.Now(),
 	}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -118,7 +119,7 @@ func (o *outage) Call(ctx context.Context, call []byte, keepTrying bool) ([]byte
 // failingTarget returns the topic orders through a connection that fails after this many calls.
 func failingTarget(m *meter, calls int, err error) *target {
 	limits := broker.Limits{MaxPayload: broker.DefaultMaxPayload}
-	return &target{Broker: event.NewRemote(&outage{m, calls, err}, limits), topic: "orders"}
+	return &target{Broker: private.NewRemote(&outage{m, calls, err}, limits), topic: "orders"}
 }
 
 func TestCancel_SaysHowFarItGot(t *testing.T) {

@@ -16,6 +16,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -211,7 +212,7 @@ func (s spy) Call(ctx context.Context, call []byte, keepTrying bool) ([]byte, er
 func spiedTarget(t *testing.T, see func(context.Context)) *target {
 	_, m := newMetered(t)
 	limits := broker.Limits{MaxPayload: broker.DefaultMaxPayload}
-	return &target{Broker: event.NewRemote(spy{m, see}, limits), topic: "orders"}
+	return &target{Broker: private.NewRemote(spy{m, see}, limits), topic: "orders"}
 }
 
 func TestSend_SendsNoFurtherBatchAfterCtrlC(t *testing.T) {

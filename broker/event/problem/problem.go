@@ -17,6 +17,7 @@ import (
 
 // A Broker is an *event.Broker.
 type Broker interface {
+	Home() string
 	Options() broker.Options
 	Pending(topic, group string, maxRecords int) ([]base.PendingRecord, error)
 	FailuresAfter(topic, group string, after int64, maxRecords int) ([]base.Failure, error)
@@ -99,24 +100,16 @@ func Find(b Broker, chosen, all map[string]base.TopicStatus, now time.Time) ([]F
 
 func (f *finder) add(p base.Problem) { f.found = append(f.found, Found{Problem: p}) }
 
-// home returns "memory", "file", "cluster", or "" if the broker does not tell.
-func (f *finder) home() string {
-	if b, knows := f.broker.(interface{ Home() string }); knows { // a released interface cannot get a method
-		return b.Home()
-	}
-	return ""
-}
-
 // describeDamage returns the noun for what is damaged, and the advice.
 func (f *finder) describeDamage() (what, advice string) {
-	if f.home() == "cluster" {
+	if f.broker.Home() == "cluster" {
 		return "cluster's storage", "The command check lists what is lost, and salvage saves the rest in a new broker."
 	}
 	return "file", "The command check lists what is lost, and salvage saves the rest in a new file."
 }
 
 // inMemory reports whether the command cannot reach the broker, and a restart would lose its records.
-func (f *finder) inMemory() bool { return f.home() == "memory" }
+func (f *finder) inMemory() bool { return f.broker.Home() == "memory" }
 
 // callOrCommand names a call for advice, and also its command if the broker's home has one.
 func (f *finder) callOrCommand(call, command string) string {

@@ -116,7 +116,7 @@ func (f *finder) describeFull(t *topic) (causes, advice []string) {
 		figure.Count(t.Capacity, "delayed record"))
 	if t.Blocked.ForDelays > 0 {
 		advice = append(advice, "A delayed record makes room when it is due and a worker runs. "+
-			"Cancel some, or "+base.HowToRaise("capacity", f.home())+".")
+			"Cancel some, or "+base.HowToRaise("capacity", f.broker.Home())+".")
 	}
 	return causes, advice
 }
@@ -124,7 +124,7 @@ func (f *finder) describeFull(t *topic) (causes, advice []string) {
 // adviseOnBytes returns the advice for a broker that has reached max_bytes, or nearly.
 func (f *finder) adviseOnBytes(all map[string]base.TopicStatus) string {
 	return "The unsettled records, delayed records and dead letters of all topics count for max_bytes." +
-		describeLargest(all) + " Work them off, or " + base.HowToRaise("max_bytes", f.home()) + "."
+		describeLargest(all) + " Work them off, or " + base.HowToRaise("max_bytes", f.broker.Home()) + "."
 }
 
 // describeLargest returns a space and a sentence that names what keeps the most records, if there are any. It compares

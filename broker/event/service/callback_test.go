@@ -56,7 +56,7 @@ func TestCallbacks_AStopWaitsForThemUnlessTheyAreItsCaller(t *testing.T) {
 	withRig(t, Options{Callbacks: true}, func(t *testing.T, r rig) {
 		r.m.rebalances <- []int{0}
 		r.nextCallback()
-		assert.Zero(t, r.StopAndWait(t.Context(), false, Caller{Service: r.Service, Delivery: CallbackThread}))
+		assert.Zero(t, r.StopAndWait(t.Context(), false, Caller{Service: r.Service}))
 		assert.True(t, r.StopAndWait(expired(), true, Caller{}).GaveUp)
 		assert.True(t, r.nextCallback().Revoked, "the member has left")
 	})

@@ -64,7 +64,6 @@ func (c Closing) finishWork(ctx context.Context, closer Thread) {
 	}
 	for _, s := range c.services {
 		w := s.newStop(c.caller)
-		w.skipsCallback = false
 		if !waits.begin(w) {
 			return
 		}

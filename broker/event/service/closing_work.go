@@ -9,15 +9,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker/holder"
 )
 
-// A FinishingMember is a [Member] of a broker in memory.
-type FinishingMember interface {
-	Member
-	// Runnable returns the member's records in flight and, for each partition, those that it could take next, which
-	// have no delivery. All lack their payloads. A record without an attempt stands for a back-off that ends within the
-	// horizon. At the same instant, ends had the next offset of each partition.
-	Runnable(horizon time.Duration) (records []Record, ends []int64)
-}
-
 // lastWork is the work of a closing. Some of it is *owed*: the first attempts of the records that were sent before the
 // closing, or by the handlers of such records. The rest, such as retries and the records of a thread that goes on
 // sending, may never end. So it gets only as much time as the owed work has taken, but at least leastGrace.
@@ -123,11 +114,10 @@ func (w *lastWork) look(horizon time.Duration) (hasWork, isOwed bool, ends []int
 	return hasWork, isOwed, ends
 }
 
-// runnable is [FinishingMember.Runnable], with the records of all handlers that are not stalled. It returns nothing for
+// runnable is [Member.Runnable], with the records of all handlers that are not stalled. It returns nothing for
 // a service that has stopped.
 func (w *lastWork) runnable(s *Service, horizon time.Duration) (records []Record, ends []int64) {
-	m, isInMemory := s.member.(FinishingMember)
-	if !isInMemory || s.state.isStopping() {
+	if s.state.isStopping() {
 		return nil, nil
 	}
 	var held []Record // a handler may have settled its record, and still send
@@ -141,7 +131,7 @@ func (w *lastWork) runnable(s *Service, horizon time.Duration) (records []Record
 		}
 	}
 	s.state.mu.Unlock()
-	records, ends = m.Runnable(horizon)
+	records, ends = s.member.Runnable(horizon)
 	return slices.DeleteFunc(append(records, held...), func(r Record) bool {
 		return stalled[r.Delivery] || freeWorkers <= 0
 	}), ends
@@ -190,7 +180,7 @@ func (w *lastWork) noteSend(ctx context.Context, b any, topic string) {
 		w.isFed = w.isFed || slices.ContainsFunc(w.services, serves)
 		return
 	}
-	if _, ends := w.all[i].member.(FinishingMember).Runnable(0); ends != nil {
+	if _, ends := w.all[i].member.Runnable(0); ends != nil {
 		w.mu.Lock()
 		defer w.mu.Unlock()
 		w.cutOffs[w.all[i].group.Topic] = &cutOff{ends: ends, changed: time.Now()}

@@ -6,15 +6,9 @@ import "sync"
 // caller, because a thread of the system says nothing about coroutines or virtual threads.
 type Caller struct {
 	Service  *Service
-	Delivery int64  // the delivery of the handler; 0 or CallbackThread for a callback
+	Delivery int64  // the delivery of the handler; 0 for a callback
 	Thread   Thread // the thread that makes the call
 }
-
-// CallbackThread stands for the thread of the callbacks in place of a delivery. As a caller, it waits
-// for the handlers of its own service, whereas 0 does not.
-const CallbackThread = -1
-
-func (c Caller) is(s *Service, delivery int64) bool { return c.Service == s && c.Delivery == delivery }
 
 // holding reports whether the caller holds a record, and whether that record is in flight.
 func (c Caller) holding() (holds, inFlight bool) {
@@ -39,8 +33,6 @@ type wait struct {
 
 	holds, inFlight bool // the results of caller.holding
 
-	skipsCallback bool // the caller is the target's callback, and waits only for the handlers
-
 	// Only a drain has these.
 	refused chan struct{} // gets a value when a record of the group has found no room among the dead letters
 	full    map[int]int64 // partition => offset of that record; guarded by the lock of waits
@@ -49,7 +41,7 @@ type wait struct {
 // waitsFor reports whether w cannot end before the caller of other goes on.
 func (w *wait) waitsFor(other *wait) bool {
 	caller := other.caller.Service
-	if caller == nil || (w.skipsCallback && other.caller.is(w.caller.Service, CallbackThread)) {
+	if caller == nil {
 		return false
 	}
 	needsItsEnd := w.forEnd && caller == w.target

@@ -17,8 +17,6 @@ func TestWaits_AreRefusedOnlyInACycle(t *testing.T) {
 	assert.True(t, set.begin(c.newStop(Caller{Service: b, Delivery: 1})), "a chain")
 	assert.False(t, set.begin(a.newStop(Caller{Service: c, Delivery: 1})), "a cycle of three")
 	assert.False(t, set.begin(c.newStop(Caller{Service: c, Delivery: 0})), "a callback that waits for itself")
-	assert.True(t, set.begin(c.newStop(Caller{Service: c, Delivery: CallbackThread})),
-		"a callback that waits for the handlers")
 	set.end(first)
 	assert.True(t, set.begin(a.newStop(Caller{Service: c, Delivery: 1})))
 }
@@ -31,9 +29,6 @@ func TestWait_WaitsOnlyForACallerThatItNeeds(t *testing.T) {
 	stranger := New(nil, Group{Broker: 1, HomeID: 1, Name: "other"}, Options{})
 	forEnd := wait{target: target, forEnd: true}
 	forGroup := wait{target: target, forGroup: true}
-	byCallback := *target.newStop(Caller{Service: target, Delivery: CallbackThread})
-	byCallbackForEnd := wait{caller: byCallback.caller, target: target, forEnd: true}
-	byStranger := *target.newStop(Caller{Service: stranger, Delivery: CallbackThread})
 	in := func(s *Service, delivery int64, holds, inFlight bool) wait {
 		return wait{caller: Caller{Service: s, Delivery: delivery}, holds: holds, inFlight: inFlight}
 	}
@@ -43,11 +38,7 @@ func TestWait_WaitsOnlyForACallerThatItNeeds(t *testing.T) {
 	}{
 		"an end for its handler":             {forEnd, in(target, 1, true, true), true},
 		"an end for another service":         {forEnd, in(neighbor, 1, true, true), false},
-		"a callback's stop for itself":       {byCallback, in(target, CallbackThread, false, false), false},
-		"a callback's stop for a handler":    {byCallback, in(target, 1, true, true), true},
-		"another callback's stop":            {byStranger, in(target, CallbackThread, false, false), true},
-		"an end for its callback":            {forEnd, in(target, CallbackThread, false, false), true},
-		"a callback's wait for the end":      {byCallbackForEnd, in(target, CallbackThread, false, false), true},
+		"an end for its callback":            {forEnd, in(target, 0, false, false), true},
 		"a group for a callback":             {forGroup, in(target, 0, false, false), false},
 		"a group for a settled record":       {forGroup, in(neighbor, 1, true, false), true},
 		"the same in another connection":     {forGroup, in(distant, 1, true, false), false},
@@ -56,7 +47,6 @@ func TestWait_WaitsOnlyForACallerThatItNeeds(t *testing.T) {
 	} {
 		assert.Equal(t, test.want, test.w.waitsFor(&test.other), name)
 	}
-	assert.False(t, byStranger.skipsCallback)
 }
 
 func TestWaits_AChainThatEndsElsewhereIsNoCycle(t *testing.T) {

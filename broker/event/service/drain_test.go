@@ -176,7 +176,7 @@ func TestDrain_ByACallbackAnnouncesNoStopAtItsLimit(t *testing.T) {
 		r.m.delays("idle", time.Minute)
 		ctx, cancel := within(t.Context(), time.Second)
 		defer cancel()
-		_ = r.drain(ctx, true, Caller{Service: r.Service, Delivery: CallbackThread})
+		_ = r.drain(ctx, true, Caller{Service: r.Service})
 		assert.Empty(t, r.m.made("stopping"))
 	})
 }

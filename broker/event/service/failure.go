@@ -190,6 +190,9 @@ type Crash struct{ Err error }
 
 func (c *Crash) Error() string { return c.Err.Error() }
 
+// CallbackThread stands for the thread of the callbacks in place of a delivery.
+const CallbackThread = -1
+
 // FailWorker ends the service because a thread cannot go on. number is the delivery that the thread
 // holds, 0, or [CallbackThread].
 func (s *Service) FailWorker(number int64, err error) (entry *notice.Entry) {

@@ -80,11 +80,6 @@ func (h *holdings) handling() []*Delivery {
 	return handling
 }
 
-// haveAllStopped reports whether each running handler has itself stopped the service, and no call is in progress.
-func (h *holdings) haveAllStopped() bool {
-	return h.calls == 0 && !slices.ContainsFunc(h.handling(), func(d *Delivery) bool { return !d.head().stopping })
-}
-
 // beginScan returns the handlers to check for a revocation. It misses the records that workers have taken but do not
 // hold yet, so [Service.hold] checks these if scans has risen.
 func (h *holdings) beginScan() []*Delivery {
@@ -115,16 +110,13 @@ func (st *state) drop(number int64) *Delivery {
 	return d
 }
 
-// markLate takes the lock, and marks the records of running handlers as late. exceptStopping spares the handlers that
-// have stopped the service. It first lets the calls in progress end, so that each record is either settled as its
-// handler wanted, or in the result. The service must have stopped.
-func (st *state) markLate(exceptStopping bool) (result Stopped) {
+// markLate takes the lock, and marks the records of running handlers as late. It first waits for the calls in progress.
+func (st *state) markLate() (result Stopped) {
 	st.await(context.Background(), func() bool {
 		if st.holdings.calls > 0 {
 			return false
 		}
-		isSpared := func(d *Delivery) bool { return exceptStopping && d.head().stopping }
-		result.Late = slices.DeleteFunc(st.holdings.handling(), isSpared)
+		result.Late = st.holdings.handling()
 		for _, d := range result.Late {
 			d.late.Store(true)
 		}

@@ -57,9 +57,8 @@ type lifecycle struct {
 	phase phase
 
 	// These are never reset. They are not phases, because each can be set in several phases.
-	closed    bool // Close was called, so no worker can finish its record
-	gaveUp    bool // a stop has reached its limit
-	entangled bool // a stop from another service has returned early, because it would have waited for itself
+	closed bool // Close was called, so no worker can finish its record
+	gaveUp bool // a stop has reached its limit
 
 	announcement announcement
 

@@ -1,7 +1,5 @@
 package service
 
-import "context"
-
 // If a process ends while its handlers run, the group counts a failed attempt for their records, because one of them
 // may have crashed it. But a deployment also ends processes, and should not turn slow, healthy records into dead
 // letters. So a service tells its group when it is told to stop (CL-12).
@@ -15,23 +13,14 @@ import "context"
 //   - A service announces its stop at most once, and only in a file or on a cluster.
 //   - A service that has failed announces nothing, because the cause of its failure may yet crash the process.
 
-// A StoppingMember is a [Member] of a file or a cluster, which can distinguish a stop from a crash (CL-12).
-type StoppingMember interface {
-	Member
-	// SetStopping makes the loss of the process cost the member's records no attempt. In an outage, the connection
-	// repeats the call.
-	SetStopping(ctx context.Context) error
-}
-
 // announceStop tells the group that a kill may follow, if handlers run. The caller holds the lock.
 func (s *Service) announceStop() {
-	member, ok := s.member.(StoppingMember)
 	runsHandlers := len(s.state.holdings.held)+len(s.limits.overdue) > 0
-	if !ok || s.group.Home == "" || !s.state.life.tellToStop(runsHandlers) {
+	if s.group.Home == "" || !s.state.life.tellToStop(runsHandlers) {
 		return
 	}
 	go func() { // because a stop returns at once
-		_ = member.SetStopping(s.state.membership) // the workers' own calls report errors
+		_ = s.member.SetStopping(s.state.membership) // the workers' own calls report errors
 		s.state.locked(func() { s.state.life.announcement = announced })
 	}()
 }

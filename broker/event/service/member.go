@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"time"
+
+	"github.com/eventbroker/eventbroker/broker/notice"
 )
 
 // A Member is the membership of a service in its group. Package event implements it for every home
@@ -14,7 +16,7 @@ type Member interface {
 	Join(ctx context.Context) (partitions int, err error)
 	// Settle carries out the settlement, if it has a delivery. It fails if the member is gone.
 	Settle(ctx context.Context, s Settlement) (Result, error)
-	// Next acknowledges done, unless it is nil, and then waits for a record, like event.Consumer.AppendNext. If it
+	// Next acknowledges done, unless it is nil, and then waits for a record, like event.Consumer.Next. If it
 	// takes one, it sets taken. The records are pointers, because copies would be a large part of the call's time.
 	// If ctx forbids waits, it may set taken and return an [Unsynced].
 	Next(ctx context.Context, done, taken *Record, timeout time.Duration) error
@@ -33,8 +35,8 @@ type Member interface {
 	WatchDeliveries(ctx context.Context) <-chan struct{}
 	// WaitIdle waits until the group has settled every record.
 	WaitIdle(ctx context.Context) error
-	// WaitIdleOrDelayed is WaitIdle, but returns true as soon as the topic has a delayed record.
-	WaitIdleOrDelayed(ctx context.Context) (delayed bool, err error)
+	// WaitIdleUnless is WaitIdle, but returns true as soon as the group has one of these blockers.
+	WaitIdleUnless(ctx context.Context, unless Holdups) (hasBlocker bool, err error)
 	// Backlog returns what the group has not settled.
 	Backlog(ctx context.Context) (Backlog, error)
 	// BackoffAfter returns the back-off that the broker chooses after this failed attempt.
@@ -47,18 +49,41 @@ type Member interface {
 	Leave() error
 	// Closed reports whether the broker is closed.
 	Closed() bool
-}
+	// Order returns the group's order, also if the options have omitted it.
+	Order() string
+	// IsPaused reports whether the group is paused.
+	IsPaused(ctx context.Context) bool
 
-// A PausableMember is a [Member] whose group can be paused.
-type PausableMember interface {
-	Member
-	// WaitIdleUnless is WaitIdle, but returns true as soon as the group has one of these blockers.
-	WaitIdleUnless(ctx context.Context, unless Holdups) (hasBlocker bool, err error)
-}
+	// For handlers that are overdue:
 
-// A PrefetchingMember is a [Member] of a file or a cluster, whose service may take records ahead.
-type PrefetchingMember interface {
-	Member
+	// Rejected returns the member's last deliveries that an operator has rejected before the last call of
+	// WatchDeliveries.
+	Rejected() []int64
+	// SetOverdue tells a file or a cluster which records have overdue handlers in the service.
+	SetOverdue(ctx context.Context, records []Record) error
+	// WaitingSends returns the number of the calls that wait for room in other topics.
+	WaitingSends(ctx context.Context) (int, error)
+
+	// For the log (SV-30, SV-31):
+
+	// JoinWarning returns the entry for a group that Join has created beside other groups, or nil.
+	JoinWarning(ctx context.Context) *notice.Entry
+	// OtherGroups returns the names of the topic's other groups, or "".
+	OtherGroups(ctx context.Context) string
+	// HasUnlogged reports whether the group had dead letters to log at the last call of Join or WatchDeliveries.
+	HasUnlogged() bool
+	// TakeUnlogged confirms that this many of the last result are logged, and returns the next dead letters.
+	TakeUnlogged(ctx context.Context, logged int) (Unlogged, error)
+
+	// Only in memory:
+
+	// Runnable returns the member's records in flight and, for each partition, those that it could take next, which
+	// have no delivery. All lack their payloads. A record without an attempt stands for a back-off that ends within the
+	// horizon. At the same instant, ends had the next offset of each partition.
+	Runnable(horizon time.Duration) (records []Record, ends []int64)
+
+	// Only in a file or a cluster:
+
 	// Fetch is NextBatch for a batch that has not begun. It also returns when it asked for the records that it has got.
 	// If ctx forbids waits, it may return an [Unsynced] beside the records.
 	Fetch(
@@ -67,6 +92,11 @@ type PrefetchingMember interface {
 	// Interruptions returns a number that has risen when a call returns that may have revoked a delivery, changed the
 	// members of a group, or paused it. On a cluster, only the calls of this connection count. It makes no call.
 	Interruptions() uint64
+	// SetStopping makes the loss of the process cost the member's records no attempt. In an outage, the connection
+	// repeats the call.
+	SetStopping(ctx context.Context) error
+	// Contact returns when a cluster last answered, and an error if its last request has failed. It makes no call.
+	Contact() (answered time.Time, err error)
 }
 
 // ErrAlone says that the available records cannot join a batch that has begun.

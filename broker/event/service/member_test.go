@@ -10,6 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/eventbroker/eventbroker/broker/notice"
 	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
@@ -22,7 +23,7 @@ type listMember struct {
 	added   int64
 	settled []string
 	revoked int64 // a delivery that has ended, or 0
-	fail    error // all calls of Settle and WaitIdleOrDelayed fail with it
+	fail    error // all calls of Settle and WaitIdleUnless fail with it
 
 	nextFail error // the next call that asks for records fails with it, and settles nothing; needs no lock
 }
@@ -39,7 +40,19 @@ func (m *listMember) Paused(context.Context, int, int64) (time.Duration, error) 
 
 func (m *listMember) WaitIdle(ctx context.Context) error { return ctx.Err() }
 
-func (m *listMember) WaitIdleOrDelayed(context.Context) (bool, error) { return false, m.fail }
+func (m *listMember) WaitIdleUnless(context.Context, Holdups) (bool, error) { return false, m.fail }
+
+func (m *listMember) Order() string                              { return "" }
+func (m *listMember) IsPaused(context.Context) bool              { return false }
+func (m *listMember) Rejected() []int64                          { return nil }
+func (m *listMember) SetOverdue(context.Context, []Record) error { return nil }
+func (m *listMember) WaitingSends(context.Context) (int, error)  { return 0, nil }
+func (m *listMember) JoinWarning(context.Context) *notice.Entry  { return nil }
+func (m *listMember) OtherGroups(context.Context) string         { return "" }
+func (m *listMember) HasUnlogged() bool                          { return false }
+func (m *listMember) Runnable(time.Duration) ([]Record, []int64) { return nil, nil }
+func (m *listMember) SetStopping(context.Context) error          { return nil }
+func (m *listMember) Contact() (time.Time, error)                { return time.Time{}, nil }
 
 func (m *listMember) Wait(ctx context.Context) error {
 	<-ctx.Done()

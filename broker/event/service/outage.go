@@ -28,15 +28,6 @@ type outageLog struct {
 	reported time.Time // the last entry; zero if no outage is known
 }
 
-// contact returns when the cluster last answered, and an error if its last request has failed. It makes no call. The
-// method is optional, because a released interface cannot grow.
-func (o *outageLog) contact() (answered time.Time, err error) {
-	if m, ok := o.member.(interface{ Contact() (time.Time, error) }); ok {
-		return m.Contact()
-	}
-	return time.Time{}, nil
-}
-
 // watch logs outages and their ends, until the member has left. The workers cannot do that, because a call that waits
 // for a record goes on waiting in an outage.
 func (o *outageLog) watch() {
@@ -49,7 +40,7 @@ func (o *outageLog) watch() {
 		if o.member.Closed() { // a loop leaves only while its thread runs it
 			return
 		}
-		answered, err := o.contact()
+		answered, err := o.member.Contact()
 		o.state.notify(o.describeReturn(answered))
 		if err != nil && time.Since(answered) >= quietOutage {
 			o.state.notify(o.describe(err))
@@ -60,7 +51,7 @@ func (o *outageLog) watch() {
 // describe returns the entry for an outage, or nil if this outage of a cluster was logged recently.
 func (o *outageLog) describe(err error) *notice.Entry {
 	if o.group.Home == "cluster" {
-		answered, _ := o.contact()
+		answered, _ := o.member.Contact()
 		o.state.mu.Lock()
 		defer o.state.mu.Unlock()
 		if o.reported.IsZero() {

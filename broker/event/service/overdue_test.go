@@ -75,7 +75,7 @@ func TestOverdue_TooManyEndOnlyAServiceThatRuns(t *testing.T) {
 			r.hang(extraOverdue)
 			r.begin()
 			if test.stops {
-				r.StopWithin(true)
+				r.StopBy(Caller{}, true)
 			}
 			pass(time.Second)
 			fails := !test.loop && !test.stops
@@ -166,9 +166,9 @@ func TestOverdue_ARejectedRecordFreesOnlyAWorkerThatIsStillNeeded(t *testing.T) 
 			go r.Close()
 			synctest.Wait()
 		}, nil},
-		"it is late": {true, func(r rig) { r.StopAndWait(expired(), true, Caller{r.Service, 2, 0}) }, nil},
+		"it is late": {true, func(r rig) { r.StopAndWait(expired(), true, Caller{}) }, nil},
 	} {
-		withRig(t, Options{Workers: 2, Replaces: test.replaces, WaitForOthers: true}, func(t *testing.T, r rig) {
+		withRig(t, Options{Workers: 2, Replaces: test.replaces}, func(t *testing.T, r rig) {
 			r.begin()
 			r.begin()
 			test.before(r)

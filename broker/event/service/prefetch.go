@@ -28,7 +28,7 @@ const (
 // lost process makes dead letters only of records that have failed before (CL-05).
 type prefetcher struct {
 	state   *state
-	member  PrefetchingMember
+	member  Member
 	options *Options
 	settler *settler
 	moves   atomic.Uint64 // counts the interruptions of which the service's watch has learned
@@ -60,11 +60,10 @@ type aheadRecord struct {
 
 // newPrefetcher returns nil if the service takes no records ahead.
 func newPrefetcher(st *state, m Member, o *Options, settler *settler, home string) *prefetcher {
-	member, ok := m.(PrefetchingMember)
-	if !ok || o.Prefetch == 0 || home == "" {
+	if o.Prefetch == 0 || home == "" {
 		return nil
 	}
-	p := &prefetcher{state: st, member: member, options: o, settler: settler, flushing: make(chan struct{}, 1)}
+	p := &prefetcher{state: st, member: m, options: o, settler: settler, flushing: make(chan struct{}, 1)}
 	context.AfterFunc(st.taking, p.flush)
 	return p
 }

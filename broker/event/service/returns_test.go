@@ -65,11 +65,8 @@ func TestReturns_CountTheHandlersThatAStopGivesUpOn(t *testing.T) {
 	for name, giveUp := range map[string]func(rig){
 		"stop":  func(r rig) { r.StopAndWait(expired(), true, Caller{}) },
 		"close": func(r rig) { r.Close() },
-		"stop by another handler": func(r rig) {
-			r.StopAndWait(expired(), true, Caller{Service: r.Service, Delivery: r.begin().Delivery})
-		},
 	} {
-		withRig(t, Options{Returns: new(Returns), WaitForOthers: true}, func(t *testing.T, r rig) {
+		withRig(t, Options{Returns: new(Returns)}, func(t *testing.T, r rig) {
 			r.begin()
 			giveUp(r)
 			assert.Len(t, r.options.Returns.counts, 1, name)

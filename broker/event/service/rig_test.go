@@ -23,7 +23,7 @@ const tick = time.Millisecond
 
 var errOutage = broker.ErrUnknownOutcome
 
-// A scriptMember is a listMember with the optional interfaces of a cluster. A test can fail or delay each kind of its
+// A scriptMember is a listMember with the calls of a cluster. A test can fail or delay each kind of its
 // calls, or act inside it. A settlement's kind is its outcome. The cases check the same rules with real brokers, but
 // cannot meet these moments.
 type scriptMember struct {
@@ -199,7 +199,7 @@ func (m *scriptMember) WaitIdle(ctx context.Context) error {
 	return cause(ctx)
 }
 
-func (m *scriptMember) WaitIdleOrDelayed(ctx context.Context) (bool, error) {
+func (m *scriptMember) WaitIdleUnless(ctx context.Context, _ Holdups) (bool, error) {
 	return m.call("delayed") != nil, m.WaitIdle(ctx)
 }
 

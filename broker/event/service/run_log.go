@@ -17,10 +17,8 @@ func (s *Service) logStart() {
 	if backlog, err := s.member.Backlog(expired()); err == nil {
 		e.Attributes = append(e.Attributes, slog.Int("lag", backlog.count(Partition.unsettled)))
 		// A name that is also misspelled in create gets no warning, so this is the only hint.
-		if m, knows := s.member.(ReportingMember); knows {
-			if others := m.OtherGroups(expired()); others != "" {
-				e.Attributes = append(e.Attributes, slog.String("other_groups", others))
-			}
+		if others := s.member.OtherGroups(expired()); others != "" {
+			e.Attributes = append(e.Attributes, slog.String("other_groups", others))
 		}
 	}
 	ctx, cancel := context.WithTimeout(s.state.membership, time.Second)

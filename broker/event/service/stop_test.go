@@ -105,23 +105,6 @@ func TestStop_BesideCallsInProgress(t *testing.T) {
 	}
 }
 
-// The Go binding does not set WaitForOthers, so its cases do not test it.
-func TestStop_InAHandlerWaitsOnlyForTheOtherHandlers(t *testing.T) {
-	withList(t, Options{Workers: 2, WaitForOthers: true}, func(t *testing.T, s *Service, m *listMember) {
-		m.add(2)
-		require.NotNil(t, s.Next(1, 0, Forever, Forever).Delivery)
-		require.NotNil(t, s.Next(2, 0, Forever, Forever).Delivery)
-		began := time.Now()
-		time.AfterFunc(time.Second, func() { s.Finish(2, Ack, "") })
-		ctx, cancel := within(t.Context(), time.Minute)
-		defer cancel()
-		assert.Zero(t, s.StopAndWait(ctx, true, Caller{Service: s, Delivery: 1}))
-		assert.Equal(t, time.Second, time.Since(began))
-		s.Finish(1, Ack, "")
-		assert.Equal(t, []string{"ack 2", "ack 1"}, m.takeSettled(), "the record of the caller counts")
-	})
-}
-
 // No worker has noticed the damage, and after the stop it would be no failure.
 func TestDrain_FailsTheServiceIfItsWaitFindsDamage(t *testing.T) {
 	withList(t, Options{}, func(t *testing.T, s *Service, m *listMember) {
@@ -140,13 +123,9 @@ func TestWaitEnd_ReturnsWhenAStopHasGivenUp(t *testing.T) {
 			<-ctx.Done() // the group of this member is always idle
 			_ = s.drain(ctx, true, Caller{})
 		},
-		"a handler's stop": func(ctx context.Context, s *Service) {
-			s.StopAndWait(ctx, true, Caller{Service: s, Delivery: 2})
-			s.Finish(2, Ack, "")
-		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			o := Options{Workers: 2, HandlerTimeout: time.Hour, WaitForOthers: true, ForgetLate: true}
+			o := Options{Workers: 2, HandlerTimeout: time.Hour, ForgetLate: true}
 			withList(t, o, func(t *testing.T, s *Service, m *listMember) {
 				m.add(2)
 				require.NotNil(t, s.Next(1, 0, Forever, Forever).Delivery)
@@ -183,9 +162,7 @@ func TestWaitEnd_DoesNotLetAHandlerJoinLateCodeThatWaitsForIt(t *testing.T) {
 		defer waits.end(late)
 
 		s.StopAndWait(t.Context(), false, Caller{Service: other, Delivery: 1})
-		s.StopAndWait(t.Context(), false, Caller{Service: s, Delivery: 1})
-		require.ErrorIs(t, s.WaitEnd(expired(), Caller{}), broker.ErrTimedOut)
-		assert.NoError(t, s.WaitEnd(t.Context(), Caller{}), "a wait with time still returns")
+		assert.ErrorIs(t, s.WaitEnd(expired(), Caller{Service: other, Delivery: 1}), broker.ErrTimedOut)
 	})
 }
 
@@ -220,24 +197,20 @@ func TestStop_LeavesOnlyAfterEachKindOfSettlement(t *testing.T) {
 
 // SV-04. A stop with a limit gives a cluster that much time.
 func TestStop_HurriesOnlyWithoutALimitOrAtIt(t *testing.T) {
-	for _, caller := range []int64{0, 1} {
-		withRig(t, Options{Workers: 2, WaitForOthers: true}, func(t *testing.T, r rig) {
-			r.begin()
-			r.begin()
-			ctx, cancel := within(t.Context(), time.Minute)
-			defer cancel()
-			by := map[int64]Caller{1: {Service: r.Service, Delivery: 1}}[caller]
-			result := start(func() Stopped { return r.StopAndWait(ctx, true, by) })
-			assert.Empty(t, r.m.made("hurry"))
-			assert.Len(t, (<-result).Late, 2-int(caller), "a handler is not late for its own stop")
-			assert.NotEmpty(t, r.m.made("hurry"))
-			assert.Len(t, r.m.made("release"), int(caller), "a handler cannot leave, so it gives back the other record")
-		})
-	}
+	withRig(t, Options{Workers: 2}, func(t *testing.T, r rig) {
+		r.begin()
+		r.begin()
+		ctx, cancel := within(t.Context(), time.Minute)
+		defer cancel()
+		result := start(func() Stopped { return r.StopAndWait(ctx, true, Caller{}) })
+		assert.Empty(t, r.m.made("hurry"))
+		assert.Len(t, (<-result).Late, 2)
+		assert.NotEmpty(t, r.m.made("hurry"))
+	})
 }
 
 func TestStop_AnAbandonedWaitLeavesTheRecordsWithTheirHandlers(t *testing.T) {
-	withRig(t, Options{Workers: 2, WaitForOthers: true}, func(t *testing.T, r rig) {
+	withRig(t, Options{Workers: 2}, func(t *testing.T, r rig) {
 		r.begin()
 		other := r.begin()
 		r.m.set(func() { r.m.backlog.Partitions = []Partition{{Lag: 2}} })
@@ -282,31 +255,18 @@ func TestStop_DoesNotCountAFailedHandlerAsLate(t *testing.T) {
 	})
 }
 
-func TestStop_InAHandlerWaitsForTheSettlementsOfTheOthers(t *testing.T) {
-	withRig(t, Options{Workers: 2, WaitForOthers: true}, func(t *testing.T, r rig) {
-		r.begin()
-		r.begin()
-		r.m.delays("ack", time.Minute)
-		start(func() *notice.Entry { return r.Finish(2, Ack, "") })
-		own := Caller{Service: r.Service, Delivery: 1}
-		assert.Equal(t, time.Minute, took(func() { r.StopAndWait(t.Context(), false, own) }))
-	})
-}
-
 // An event loop makes the stop on its own thread if StopsAtOnce allows that.
 func TestStopsAtOnce_SaysWhetherAStopWaits(t *testing.T) {
 	for name, test := range map[string]struct {
-		waitsForOthers, isOwn bool
-		delivery              int64
-		atOnce                bool
+		isOwn    bool
+		delivery int64
+		atOnce   bool
 	}{
-		"another service's handler":       {true, false, 2, false},
-		"a handler":                       {false, true, 1, true},
-		"a handler that waits for others": {true, true, 1, false},
-		"a callback":                      {true, true, 0, true},
-		"the thread of the callbacks":     {false, true, CallbackThread, false},
+		"another service's handler": {false, 2, false},
+		"a handler":                 {true, 1, true},
+		"a callback":                {true, 0, true},
 	} {
-		withRig(t, Options{Workers: 2, WaitForOthers: test.waitsForOthers}, func(t *testing.T, r rig) {
+		withRig(t, Options{Workers: 2}, func(t *testing.T, r rig) {
 			r.begin()
 			r.begin()
 			caller := Caller{Service: New(nil, Group{}, Options{}), Delivery: test.delivery}
@@ -360,13 +320,6 @@ func TestWaitEnd_WaitsForTheLeaveAndTheLog(t *testing.T) {
 		r.state.notify(&notice.Entry{})
 		r.Stop()
 		assert.Equal(t, time.Second, took(func() { require.NoError(t, r.WaitEnd(t.Context(), Caller{})) }))
-	})
-	withRig(t, Options{Workers: 2, WaitForOthers: true}, func(t *testing.T, r rig) {
-		r.begin()
-		r.begin()
-		require.True(t, r.StopAndWait(expired(), true, Caller{Service: r.Service, Delivery: 1}).GaveUp)
-		require.ErrorIs(t, r.WaitEnd(expired(), Caller{}), broker.ErrTimedOut, "the member stays for the caller")
-		assert.Len(t, r.StopAndWait(expired(), true, Caller{}).Late, 2, "now the caller is late, too")
 	})
 }
 

@@ -9,19 +9,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker/notice"
 )
 
-// A ReportingMember is a [Member] that tells its service what to log about the group (SV-30, SV-31).
-type ReportingMember interface {
-	Member
-	// JoinWarning returns the entry for a group that Join has created beside other groups, or nil.
-	JoinWarning(ctx context.Context) *notice.Entry
-	// OtherGroups returns the names of the topic's other groups, or "".
-	OtherGroups(ctx context.Context) string
-	// HasUnlogged reports whether the group had dead letters to log at the last call of Join or WatchDeliveries.
-	HasUnlogged() bool
-	// TakeUnlogged confirms that this many of the last result are logged, and returns the next dead letters.
-	TakeUnlogged(ctx context.Context, logged int) (Unlogged, error)
-}
-
 // Unlogged is a part of the dead letters that a service must log.
 type Unlogged struct {
 	Taken       int          // includes those that were redelivered or discarded meanwhile
@@ -46,15 +33,15 @@ type unloggedList struct {
 
 // check begins to empty the group's list if it has dead letters.
 func (u *unloggedList) check() {
-	if member, ok := u.member.(ReportingMember); ok && member.HasUnlogged() {
-		u.state.locked(func() { u.state.request(&u.emptying, func() { u.empty(member) }) })
+	if u.member.HasUnlogged() {
+		u.state.locked(func() { u.state.request(&u.emptying, u.empty) })
 	}
 }
 
 // empty confirms each part of the list only when it is logged, so that a crash loses no line.
-func (u *unloggedList) empty(member ReportingMember) {
+func (u *unloggedList) empty() {
 	for logged := 0; !u.state.hasLeft(); {
-		list, err := member.TakeUnlogged(u.state.membership, logged)
+		list, err := u.member.TakeUnlogged(u.state.membership, logged)
 		logged = 0 // a call without an answer may have counted, and a repeated line is better than a lost one
 		if remote.IsOutage(err) {
 			u.state.pauseInOutage()

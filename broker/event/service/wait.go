@@ -35,14 +35,7 @@ func (s *Service) WaitEnd(ctx context.Context, caller Caller) error {
 		return fmt.Errorf("%w: the service cannot end while its handler or callback waits for it", broker.ErrTimedOut)
 	}
 	defer waits.end(w)
-	// After a stop that would have waited for itself, the C++ headers of ABI 1.2 ask with the limit 0 whether they may
-	// join the service's threads. They do not name their caller, and would hang if late code waits for that caller.
-	onlyAsks := ctx.Err() != nil
-	mayReturn := func() bool {
-		mustHaveEnded := onlyAsks && s.state.life.entangled
-		hasLeftEarly := s.state.life.gaveUp && s.state.hasLeft()
-		return s.state.hasEnded() || (hasLeftEarly && !mustHaveEnded)
-	}
+	mayReturn := func() bool { return s.state.hasEnded() || (s.state.life.gaveUp && s.state.hasLeft()) }
 	if !s.state.await(ctx, mayReturn) {
 		return fmt.Errorf("%w: the service of group %q of topic %q has not ended", cause(ctx),
 			s.group.Name, s.group.Topic)

@@ -22,7 +22,7 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
-	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 	"github.com/eventbroker/eventbroker/broker/message"
@@ -65,7 +65,7 @@ func (h *Head) Names() []string { return slices.Sorted(maps.Keys(h.Settings)) }
 func NewMachine(name string, s remote.Settings) (remote.Machine, error) {
 	switch name {
 	case Event:
-		return event.NewMachine(s.Limit, broker.Options(s.Limits))
+		return private.NewMachine(s.Limit, broker.Options(s.Limits))
 	case Message:
 		return message.NewMachine(s.Limit, broker.Options(s.Limits))
 	}

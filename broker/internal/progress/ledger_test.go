@@ -81,7 +81,7 @@ func (l *ledger) beginSend(r record) string {
 	return strconv.Itoa(len(l.current)-1) + strings.Repeat(" ", r.padding)
 }
 
-func (l *ledger) endSend(payload string, position event.Position, err error) {
+func (l *ledger) endSend(payload string, sent event.Receipt, err error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for _, k := range l.tasksOf(payload) {
@@ -90,7 +90,7 @@ func (l *ledger) endSend(payload string, position event.Position, err error) {
 		case err != nil, l.has(fullBroker) && l.now() < l.startOf(k.stage): // a full broker drops its history
 			k.offered = never
 		default:
-			k.position = position
+			k.position = event.Position{Partition: sent.Partition, Offset: sent.Offset}
 			k.due = max(l.now()+k.delay, l.startOf(k.stage))
 		}
 	}

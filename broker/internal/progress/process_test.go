@@ -13,6 +13,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 )
 
 const batchWait = 100 * time.Millisecond
@@ -56,7 +57,7 @@ func (s *simulation) supervise(stages ...stage) {
 		s.goroutines.Go(func() {
 			p.killing.Wait() // otherwise the broker could see a close, which counts no crash
 			if s.canCrash || s.ctx.Err() != nil {
-				_, _ = b.CloseWithWarning() // it waits for no handler; a file reports a simulated kill
+				_ = private.CloseNow(b) // it waits for no handler; a file reports a simulated kill
 			}
 			p.stop()
 			close(p.closed)

@@ -36,3 +36,6 @@ type RecordName struct {
 
 // NoRecord is the name that no record has.
 var NoRecord = RecordName{Offset: -1}
+
+// PollMessage is the message broker's poll for a buffer of limited size. Package message sets it for package private.
+var PollMessage any

@@ -13,6 +13,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 )
 
 // The tasks in this file print "NAME VERB JSON". newHistoryLedger lists the verbs.
@@ -62,8 +63,8 @@ func (t task) join(b *event.Broker) *event.Consumer {
 // longer than the test runs.
 func (t task) take(c *event.Consumer, failing int) int {
 	t.report("asks", t.Key)
-	o := event.NextOptions{Timeout: 5 * time.Millisecond}
-	records := must(c.AppendNext(context.Background(), event.Taken{}, nil, 1+rand.N(32), &o)).Records
+	o := private.NextOptions{Timeout: 5 * time.Millisecond}
+	records := must(private.Next(context.Background(), c, event.Taken{}, nil, 1+rand.N(32), &o)).Records
 	if len(records) == 0 {
 		t.report("idles", t.Key)
 		return 0

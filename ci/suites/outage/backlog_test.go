@@ -15,6 +15,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/admin/transfer"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 	"github.com/eventbroker/eventbroker/broker/eventbroker"
 	"github.com/nats-io/nats.go"
 	"github.com/stretchr/testify/assert"
@@ -156,7 +157,7 @@ func (l *backlog) work(c *event.Consumer, count *atomic.Int64) error {
 			time.Sleep(time.Millisecond)
 			continue
 		}
-		taken, err := c.AppendNext(l.t.Context(), event.Taken{}, acks, backlogKeys, &event.NextOptions{})
+		taken, err := private.Next(l.t.Context(), c, event.Taken{}, acks, backlogKeys, &private.NextOptions{})
 		if err != nil {
 			return err
 		}
@@ -257,7 +258,7 @@ func (l *backlog) drainBackup(c *event.Consumer, sent int64) (count int64) {
 	var acks []event.Settlement
 	due := map[int64]int64{} // key => number
 	for more := true; more; more = len(acks) > 0 {
-		taken, err := c.AppendNext(l.t.Context(), event.Taken{}, acks, backlogKeys, &event.NextOptions{})
+		taken, err := private.Next(l.t.Context(), c, event.Taken{}, acks, backlogKeys, &private.NextOptions{})
 		require.NoError(l.t, err)
 		acks = acks[:0]
 		for _, r := range taken.Records {

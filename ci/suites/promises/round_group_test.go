@@ -7,6 +7,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 )
 
 func (r *round) drawStart() event.Start {
@@ -177,7 +178,7 @@ func (r *round) next(g *group, member string, maxRecords int, outcome func() eve
 	r.must(err)
 	consumer, err := topic.Consumer(g.name, member)
 	r.must(err)
-	taken, err := consumer.AppendNext(r.t.Context(), event.Taken{}, settlements, maxRecords, &event.NextOptions{})
+	taken, err := private.Next(r.t.Context(), consumer, event.Taken{}, settlements, maxRecords, &private.NextOptions{})
 	r.must(err)
 
 	r.deliveries = others

@@ -7,7 +7,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
-	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 	"github.com/eventbroker/eventbroker/broker/message"
 )
@@ -17,7 +17,7 @@ var systems = map[string]struct {
 	limit      string // name of the first argument of the constructor
 	newMachine func(int, broker.Options) (remote.Machine, error)
 }{
-	"event":   {"capacity_per_partition", event.NewMachine},
+	"event":   {"capacity_per_partition", private.NewMachine},
 	"message": {"max_attempts", message.NewMachine},
 }
 

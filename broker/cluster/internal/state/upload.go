@@ -12,7 +12,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
-	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 	"github.com/eventbroker/eventbroker/broker/internal/archive"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/pages"
@@ -93,7 +93,7 @@ func (s *State) writeUploads(w *pages.Writer) {
 		for _, b := range u.Paged {
 			_, _ = w.Keep(b.Block)
 		}
-		m, _ := event.NewMachine(1, broker.Options{}) // the cluster may have no event broker yet
+		m, _ := private.NewMachine(1, broker.Options{}) // the cluster may have no event broker yet
 		for _, content := range u.Unpaged {
 			b, _ := w.Put(content)
 			form := m.(remote.BlockImporter).FormOf(s.Level, content)

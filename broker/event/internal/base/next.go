@@ -67,12 +67,22 @@ type Taken struct {
 	Records []ConsumerRecord
 }
 
-// NextOptions has the fields of event.NextOptions, where they are explained. The two types convert to each other.
+// NextOptions are the options of a call that settles and takes records.
 type NextOptions struct {
-	Timeout     time.Duration
-	Room        int
-	Now         time.Time
-	Reason      string
+	// Timeout is how long the call waits for a record, at most [MaxWait], or [Forever] to wait
+	// until its context ends.
+	Timeout time.Duration
+	// Room is the size of the caller's buffer in bytes. A record takes the Size of its [ConsumerRecord].
+	// Records that do not fit come with the next call, so the buffer must have room for
+	// [MaxRecordSize]. 0 means no limit.
+	Room int
+	// Now is the time of a call that does not wait. By default, the call reads the clock.
+	Now time.Time
+	// Reason is kept with each record that the call makes a dead letter. It is
+	// cut to [MaxReason] bytes, and each byte that is not valid UTF-8 becomes a question mark.
+	Reason string
+	// BlockThread is for the C library: it makes the call wait in the kernel, and not in Go's scheduler. That wakes a
+	// thread of C sooner. It only has an effect in memory on Linux. Do not set it in a bubble of [testing/synctest].
 	BlockThread bool
 }
 

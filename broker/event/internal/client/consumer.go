@@ -11,6 +11,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
+	"github.com/eventbroker/eventbroker/broker/internal/ctxerr"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -71,9 +72,6 @@ func (c *Consumer) JoinNew(ctx context.Context, rules *base.Rules) (added base.A
 	return added, err
 }
 
-// Clone returns a consumer for the same member, which is not in a hurry.
-func (c *Consumer) Clone() *Consumer { return c.Connection.newConsumer(c.member) }
-
 // Hurry limits how long Leave and Next wait for an answer.
 func (c *Consumer) Hurry() { c.hurry() }
 
@@ -125,6 +123,17 @@ func (c *Consumer) AckMany(dst []bool, positions []base.Position) ([]bool, error
 	}
 	acked, err := Ask[[]bool](n, protocol.AckMany, c.named(protocol.Call{Positions: onHeap(positions)}))
 	return append(dst, acked...), err
+}
+
+// NextAlone is [Consumer.Next] outside a batch. If it has settled nothing, its error also matches the error of ctx.
+func (c *Consumer) NextAlone(
+	ctx context.Context, dst base.Taken, settlements []base.Settlement, maxRecords int, o *base.NextOptions,
+) (base.Taken, error) {
+	taken, err := c.Next(ctx, dst, settlements, maxRecords, o, &base.Batch{})
+	if len(settlements) > 0 { // the error of ctx would promise that they are settled
+		return taken, err
+	}
+	return taken, ctxerr.Add(ctx, err)
 }
 
 // Next settles deliveries, and takes records or waits for them. It appends the results to dst.

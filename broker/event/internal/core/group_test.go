@@ -25,13 +25,12 @@ func TestGroup_ThePartitionGoesToTheFirstStandbyThatIsLeft(t *testing.T) {
 }
 
 // Otherwise a worker that stops late would take records from the member that has its name now.
-func TestConsumer_ACloneStandsForTheSameMember(t *testing.T) {
+func TestConsumer_OfANewMemberStandsOnlyForIt(t *testing.T) {
 	_, topic := newTopic(t)
 	c := joinNew(topic, "m", base.ByPartition)
-	clone := c.Clone()
-	assert.True(t, block.Must(clone.Leave()))
+	assert.True(t, block.Must(c.Leave()))
 	later := joinNew(topic, "m", base.ByPartition)
-	assert.False(t, block.Must(clone.Leave()))
+	assert.False(t, block.Must(c.Leave()))
 	assert.True(t, block.Must(later.Leave()))
 }
 

@@ -173,7 +173,7 @@ func TestMachine_HidesIDsFromAnEarlierClient(t *testing.T) {
 			assert.NotRegexp(t, "the-(dead|next)", answer, op)
 		}
 	}
-	assert.Equal(t, "the-dead-letter", block.Must(b.DeadLetters("t", "g"))[0].ID())
+	assert.Equal(t, "the-dead-letter", block.Must(b.Failures("t", "g"))[0].Record.ID())
 }
 
 // FI-11. The times of overdue records cannot move back to before 1970, so the times of a run are not exact afterwards.

@@ -43,7 +43,7 @@ func richSnapshot(t *testing.T) []byte {
 			block.Must(b.SettleWith("t", group, "m", r.Settle(outcome), "why", now))
 		}
 		block.Must(b.NextAt("t", group, "m", nil, 4, now))
-		block.Must(b.Redeliver("t", group, event.Deliveries(block.Must(b.DeadLetters("t", group)))[1:]))
+		block.Must(b.Redeliver("t", group, event.Deliveries(block.Must(b.Failures("t", group)))[1:]))
 		block.Must(b.NextAt("t", group, "m", nil, 4, now))
 	}
 	block.Must(b.Seek("t", "p", 1, 0))
@@ -129,7 +129,7 @@ func useUp(t *testing.T, b *event.Broker, m remote.Machine) {
 				require.NoError(t, machine.CheckInvariants(m))
 			}
 		}
-		block.Must(b.CreateGroupAt(topic, "new", 1))
+		block.Must(b.CreateGroup(topic, "new", event.Start(1)))
 		block.Must(b.Retain(topic, event.Retention{}))
 		block.Must(b.SeekTo(topic, "new", event.End))
 		require.NoError(t, machine.CheckInvariants(m))

@@ -149,8 +149,8 @@ func (x *trial) act(m trialMember) {
 	case n < 94:
 		x.seek(m, c)
 	default:
-		var deadLetters []base.ConsumerRecord
-		x.call(m.session, protocol.Call{Op: "dead_letters", Group: m.group}, &deadLetters)
+		var deadLetters []base.Failure
+		x.call(m.session, protocol.Call{Op: "failures", Group: m.group}, &deadLetters)
 		op := []string{"redeliver", "discard"}[n%2]
 		x.call(m.session, protocol.Call{Op: op, Group: m.group, Deliveries: event.Deliveries(deadLetters)}, nil)
 	}

@@ -18,6 +18,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/machine"
 	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 	"github.com/eventbroker/eventbroker/conformance/kit/fuzz/fuzztest"
@@ -36,7 +37,7 @@ func connectDirectly(capacity int, options broker.Options) (*event.Broker, *dire
 		return nil, nil, err
 	}
 	d := &directClient{machine: m}
-	return event.NewRemote(d, *machine.CoreOf(m).Broker.Limits()), d, nil
+	return private.NewRemote(d, *machine.CoreOf(m).Broker.Limits()), d, nil
 }
 
 func stateOf(m any) *stored.State { return machine.CoreOf(m).Snapshot() }

@@ -71,7 +71,7 @@ func useBlindly(t *testing.T, b *event.Broker) {
 				}
 			}
 		}
-		_, _ = b.CreateGroupAt(topic, "new", 1)
+		_, _ = b.CreateGroup(topic, "new", event.Start(1))
 		_, _ = b.Retain(topic, event.Retention{})
 		_, _ = b.DeleteTopic(topic)
 	}

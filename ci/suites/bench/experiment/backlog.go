@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 	"github.com/eventbroker/eventbroker/broker/eventbroker"
 )
 
@@ -152,7 +153,7 @@ func drain(b *event.Broker, records int) (longest time.Duration, _ error) {
 	var done []event.Settlement
 	for {
 		began := time.Now()
-		taken, err := consumer.AppendNext(context.Background(), event.Taken{}, done, event.MaxRecords, &event.NextOptions{})
+		taken, err := private.Next(context.Background(), consumer, event.Taken{}, done, event.MaxRecords, &private.NextOptions{})
 		if err != nil {
 			return 0, err
 		}
