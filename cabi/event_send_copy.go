@@ -17,14 +17,20 @@ import (
 // A sendCopy holds the records of a send. They are copied before the broker validates them, because the caller's
 // memory may change meanwhile. Copies are used again, so that the stored record is the only allocation.
 //
-// First, read checks the caller's structs and borrows their strings. Then ownTexts copies all strings into one buffer.
+// First, read checks the caller's structs and borrows their strings. Then own copies each string into one buffer.
 type sendCopy struct {
-	records    []event.ProducerRecord // they point into the three slices below
+	payload string                 // of a single record
+	options event.SendOptions      // of the record that was read last
+	records []event.ProducerRecord // of a batch
+
+	// The fields above point into these.
 	headers    []event.Header
-	partitions []int // one for each record
+	partition  int   // of a single record
+	partitions []int // one for each record of a batch
 	bytes      []byte
-	size       int  // bytes of all strings of the records
-	isTooLong  bool // a record exceeds every max_payload, so the broker refuses the send, and no string is copied
+
+	size      int  // bytes of all strings
+	isTooLong bool // a record exceeds every max_payload, so the broker refuses the send, and no string is copied
 }
 
 var sendCopies = sync.Pool{New: func() any { return new(sendCopy) }}
@@ -67,11 +73,18 @@ func copyRecord(e *entry, payload string, options *C.eb_event_send_options) (*se
 	if err := e.checkOpen(); err != nil {
 		return nil, err
 	}
-	c := newSendCopy(1)
-	if wrong := c.read(0, payload, options); wrong != nil {
+	c := newSendCopy()
+	if wrong := c.read(payload, options, &c.partition); wrong != nil {
 		return nil, wrong.ofSend()
 	}
-	c.ownTexts()
+	c.payload = payload
+	if !c.isTooLong {
+		c.bytes = slices.Grow(c.bytes[:0], c.size)
+		c.own(&c.payload)
+		if c.size > len(payload) {
+			c.ownOptions(&c.options.Key, &c.options.ID, c.options.Headers)
+		}
+	}
 	return c, nil
 }
 
@@ -80,46 +93,66 @@ func copyBatch(e *entry, records *C.eb_event_producer_record, count C.int64_t) (
 	if err := cmp.Or(e.checkOpen(), broker.CheckCount("records", int(count), event.MaxBatch)); err != nil {
 		return nil, err
 	}
-	c := newSendCopy(int(count))
-	for i, r := range unsafe.Slice(records, count) {
-		payload, problem := borrow(r.payload, r.payload_len)
-		if problem != "" {
-			return nil, (&wrongField{argument: "payload", reason: problem}).ofBatch(i)
-		}
-		if wrong := c.read(i, payload, r.options); wrong != nil {
+	c := newSendCopy()
+	c.records = slices.Grow(c.records[:0], int(count))[:count]
+	c.partitions = slices.Grow(c.partitions[:0], int(count))[:count]
+	for i, given := range unsafe.Slice(records, count) {
+		if wrong := c.readOfBatch(i, given); wrong != nil {
 			return nil, wrong.ofBatch(i)
 		}
 	}
-	c.ownTexts()
+	if !c.isTooLong {
+		c.bytes = slices.Grow(c.bytes[:0], c.size)
+		for i := range c.records {
+			r := &c.records[i]
+			c.own(&r.Payload)
+			c.ownOptions(&r.Key, &r.ID, r.Headers)
+		}
+	}
 	return c, nil
 }
 
-func newSendCopy(count int) *sendCopy {
+func newSendCopy() *sendCopy {
 	c := sendCopies.Get().(*sendCopy)
-	if cap(c.records) < count {
-		c.records = make([]event.ProducerRecord, count)
-		c.partitions = make([]int, count)
-	}
-	c.records = c.records[:count]
 	c.headers = c.headers[:0]
 	c.size = 0
 	return c
 }
 
-// read sets the record with this index. Its strings are still the caller's.
-func (c *sendCopy) read(index int, payload string, options *C.eb_event_send_options) *wrongField {
-	r := &c.records[index]
-	*r = event.ProducerRecord{}
+// readOfBatch sets the record with this index. Its strings are still the caller's.
+func (c *sendCopy) readOfBatch(index int, given C.eb_event_producer_record) *wrongField {
+	payload, problem := borrow(given.payload, given.payload_len)
+	if problem != "" {
+		return &wrongField{argument: "payload", reason: problem}
+	}
+	if wrong := c.read(payload, given.options, &c.partitions[index]); wrong != nil {
+		return wrong
+	}
+	r, o := &c.records[index], &c.options // set field by field, because a composite literal would be copied
 	r.Payload = payload
+	r.Key, o.Key = o.Key, "" // a pooled copy must not point to the caller's memory
+	r.ID, o.ID = o.ID, ""
+	r.Headers = o.Headers
+	r.Time = o.Time
+	r.Partition = o.Partition
+	r.Delay = o.Delay
+	r.NotBefore = o.NotBefore
+	r.Latest = o.Latest
+	return nil
+}
+
+// read sets c.options, and adds the record to c.size. partition is the memory for the record's partition.
+func (c *sendCopy) read(payload string, options *C.eb_event_send_options, partition *int) *wrongField {
+	c.options = event.SendOptions{}
+	size := uint(len(payload)) // unsigned, so that the lengths of the payload and the id cannot overflow
 	if options != nil {
-		if wrong := c.readOptions(r, &c.partitions[index], options); wrong != nil {
+		if wrong := c.readOptions(options, partition); wrong != nil {
 			return wrong
 		}
-	}
-	// The broker refuses a long payload or id unread. As unsigned numbers, their lengths cannot overflow.
-	size := min(uint(len(payload))+uint(len(r.ID)), broker.MaxMaxPayload+1) + uint(len(r.Key))
-	for _, h := range r.Headers {
-		size += uint(len(h.Name) + len(h.Value))
+		size = min(size+uint(len(c.options.ID)), broker.MaxMaxPayload+1) + uint(len(c.options.Key))
+		for _, h := range c.options.Headers {
+			size += uint(len(h.Name) + len(h.Value))
+		}
 	}
 	if size > broker.MaxMaxPayload {
 		c.isTooLong = true
@@ -128,14 +161,15 @@ func (c *sendCopy) read(index int, payload string, options *C.eb_event_send_opti
 	return nil
 }
 
-// readOptions adds the options to the record. partition is the memory for its partition.
-func (c *sendCopy) readOptions(r *event.ProducerRecord, partition *int, o *C.eb_event_send_options) *wrongField {
+// readOptions leaves the length of the id to the broker, which refuses a long payload or id unread.
+func (c *sendCopy) readOptions(o *C.eb_event_send_options, partition *int) *wrongField {
 	const size = C.sizeof_eb_event_send_options
 	if !isAligned(unsafe.Pointer(o)) || o.size != size { // only then, because a call of C is slow
 		if problem := C.shim_check_options(unsafe.Pointer(o), size); problem != nil {
 			return &wrongField{argument: "options", reason: C.GoString(problem)}
 		}
 	}
+	r := &c.options
 	var problem string
 	if r.Key, problem = borrowOptional(o.key, o.key_len); problem != "" {
 		return &wrongField{argument: "key", reason: problem}
@@ -146,19 +180,17 @@ func (c *sendCopy) readOptions(r *event.ProducerRecord, partition *int, o *C.eb_
 	if r.ID, problem = borrowOptional(o.id, o.id_len); problem != "" {
 		return &wrongField{argument: "id", reason: problem}
 	}
-	if o.has_partition|o.partition|o.has_time|o.time_ms|o.delay_ms|o.not_before_ms|o.latest != 0 {
-		if wrong := readSendNumbers(r, partition, o); wrong != nil {
-			return wrong
-		}
+	if wrong := readSendNumbers(r, partition, o); wrong != nil {
+		return wrong
 	}
 	if count := o.header_count; count != 0 {
-		return c.readHeaders(r, o.headers, count)
+		return c.readHeaders(o.headers, count)
 	}
 	return nil
 }
 
-// readSendNumbers adds the options that are numbers to the record.
-func readSendNumbers(r *event.ProducerRecord, partition *int, o *C.eb_event_send_options) *wrongField {
+// readSendNumbers adds the options that are numbers to r.
+func readSendNumbers(r *event.SendOptions, partition *int, o *C.eb_event_send_options) *wrongField {
 	const notTruth = "is neither 0 nor 1"
 	switch {
 	case o.has_partition&^1 != 0:
@@ -179,13 +211,17 @@ func readSendNumbers(r *event.ProducerRecord, partition *int, o *C.eb_event_send
 	if o.has_time == 1 {
 		r.Time = timeOf(int64(o.time_ms))
 	}
-	r.Delay = duration(o.delay_ms)
-	r.NotBefore = optionalTime(int64(o.not_before_ms))
+	if o.delay_ms != 0 {
+		r.Delay = duration(o.delay_ms)
+	}
+	if o.not_before_ms != 0 {
+		r.NotBefore = timeOf(int64(o.not_before_ms))
+	}
 	r.Latest = o.latest == 1
 	return nil
 }
 
-func (c *sendCopy) readHeaders(r *event.ProducerRecord, headers *C.eb_event_header, count C.int64_t) *wrongField {
+func (c *sendCopy) readHeaders(headers *C.eb_event_header, count C.int64_t) *wrongField {
 	switch {
 	case count < 0:
 		return &wrongField{argument: "header_count", reason: "is negative"}
@@ -208,7 +244,7 @@ func (c *sendCopy) readHeaders(r *event.ProducerRecord, headers *C.eb_event_head
 		}
 		c.headers = append(c.headers, event.Header{Name: name, Value: value})
 	}
-	r.Headers = c.headers[first:]
+	c.options.Headers = c.headers[first:]
 	return nil
 }
 
@@ -223,24 +259,16 @@ func borrowOfHeader(part string, text *C.char, length C.int64_t) (string, *wrong
 	return s, nil
 }
 
-// ownTexts replaces the caller's strings by copies.
-func (c *sendCopy) ownTexts() {
-	if c.isTooLong {
-		return
-	}
-	c.bytes = slices.Grow(c.bytes[:0], c.size)
-	for i := range c.records {
-		r := &c.records[i]
-		c.own(&r.Payload)
-		c.own(&r.Key)
-		c.own(&r.ID)
-		for j := range r.Headers {
-			c.own(&r.Headers[j].Name)
-			c.own(&r.Headers[j].Value)
-		}
+func (c *sendCopy) ownOptions(key, id *string, headers []event.Header) {
+	c.own(key)
+	c.own(id)
+	for i := range headers {
+		c.own(&headers[i].Name)
+		c.own(&headers[i].Value)
 	}
 }
 
+// own replaces a string of the caller by a copy. c.bytes has room for it.
 func (c *sendCopy) own(text *string) {
 	if start := len(c.bytes); *text != "" {
 		c.bytes = append(c.bytes, *text...)
@@ -252,23 +280,10 @@ func (c *sendCopy) own(text *string) {
 // string. A file or a cluster may keep the strings themselves, for a call that is carried out later.
 func (c *sendCopy) release(e *entry) {
 	if e.handle&connected == 0 && !c.isTooLong && c.size <= maxPooledBytes {
+		// An empty payload, and the headers that append has moved, still point to the caller's memory.
+		c.payload = ""
+		clear(c.headers)
 		sendCopies.Put(c)
-	}
-}
-
-// options returns the options of the only record.
-func (c *sendCopy) options(timeout C.int64_t) event.SendOptions {
-	r := &c.records[0]
-	return event.SendOptions{
-		Key:       r.Key,
-		Headers:   r.Headers,
-		Time:      r.Time,
-		Partition: r.Partition,
-		Timeout:   readTimeout(timeout),
-		Delay:     r.Delay,
-		NotBefore: r.NotBefore,
-		ID:        r.ID,
-		Latest:    r.Latest,
 	}
 }
 
@@ -279,6 +294,8 @@ func borrow(text *C.char, length C.int64_t) (s, problem string) {
 		return "", "is null"
 	case length < 0:
 		return "", "has a negative length"
+	case length == 0: // text may then be any number, which Go must not keep as a pointer
+		return "", ""
 	}
 	return unsafe.String((*byte)(unsafe.Pointer(text)), length), ""
 }

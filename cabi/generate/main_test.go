@@ -108,6 +108,13 @@ struct eb_outer { eb_inner inner; uint64_t c; };`)
 	assert.Contains(t, module, "# a, b, c\nOUTER_LAYOUT = Struct(\"<iiQ\")\n")
 }
 
+func TestPythonStructWithAPointerIsAClass(t *testing.T) {
+	module, err := pythonStructs("struct eb_string { const char *text; int64_t len; };")
+	require.NoError(t, err)
+	assert.Contains(t, module, "class String(Structure):")
+	assert.Contains(t, module, `("text", c_char_p),`)
+}
+
 func TestUnknownStructsAreRefused(t *testing.T) {
 	for members, problem := range map[string]string{
 		"int64_t a, b;":           `cannot read the member "int64_t a, b"`,
