@@ -126,14 +126,14 @@ func (l outputLister) listFileCommands() {
 		"backup shop.db shop.backup",
 		"restore shop.backup restored.db",
 		"copy shop.db copied.db --capacity 20",
-		"redeliver shop.db orders billing 6",
-		"discard shop.db orders billing",
+		"redeliver shop.db orders billing --number 6",
+		"discard shop.db orders billing --all",
 		"send shop.db mails first second --key k",
 		"send shop.db mails later --delay 1h --partition 1",
 		"send shop.db orders full",
 		"seek shop.db orders audit --to end",
-		"delete shop.db orders audit",
-		"delete shop.db mails",
+		"delete shop.db orders --group audit",
+		"delete shop.db mails --whole-topic",
 	} {
 		l.command(line)
 	}

@@ -39,7 +39,7 @@ func (l outputLister) listOperations() {
 		"check second.backup",
 		"restore second.backup wider.db --partitions 3",
 		"retain wider.db orders --off",
-		"delete wider.db orders",
+		"delete wider.db orders --whole-topic",
 	} {
 		l.command(line)
 	}
