@@ -106,3 +106,16 @@ cases:
       - {call: [serve, s, t, g, [{do: [[settle, retry, 1, no stock]]}], {max_attempts: 2}], returns: null}
       - {call: [drain, s, null], returns: null}
       - {call: [log, 2], returns: ["handler failed: retry attempt=1 id=a", new dead letter attempt=2 id=a]}
+
+  - id: log-has-a-retry-after-an-ack
+    spec: [SV-37]
+    why: the retry has no effect, and only the first such call is logged
+    new: [4]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [publish, t, 0, b], returns: 1}
+      - {call: [serve, s, t, g, [{do: [[settle, ack, 0], [settle, retry, 1, busy]]}]], returns: null}
+      - {call: [drain, s, null], returns: null}
+      - {call: [handled, s], returns: [[0, 0, a, 1], [0, 1, b, 1]]}
+      - {call: [log, 1], returns: [a record is settled too late]}

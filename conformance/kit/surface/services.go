@@ -76,6 +76,7 @@ const Unhandled = "records were not handled"
 var WorkerEntries = []string{
 	"serving", "run waits for a handler", "created a group beside others", "new dead letter", "lines were left out",
 	"record comes again after a lost process", "record keeps coming back without an attempt",
+	"a record is settled too late",
 }
 
 // HandlerFailed is the message of the log entry that needs [PubSubLog] in the system pubsub. There, the kit compares it
@@ -88,7 +89,7 @@ const GivenUp = "unhandled records were given up"
 // UnjudgedEntries are the beginnings of the log entries that depend on the home, or on the adapter's threads and
 // connections.
 var UnjudgedEntries = []string{
-	"created a new file", "run gets no signals", "this process serves from two", "a record is settled too late",
+	"created a new file", "run gets no signals", "this process serves from two",
 }
 
 // ThrowIfCancelled is the result of a rule that needs [Cancellation].
