@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../case.schema.json
-# The later fields of inspect. A case names only those that it is about.
+# Further fields of inspect. A case names only those that it is about.
 system: event
 cases:
   - id: inspect-more-of-a-new-topic

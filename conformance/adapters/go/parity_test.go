@@ -14,7 +14,6 @@ import (
 
 // idioms maps patterns for the methods and options that the kit's table lacks to the reason why they may stay so.
 var idioms = map[string]string{
-	`\w+\.Append\w+`:                       "the call without Append, into the caller's slice",
 	`Broker\.(Serve|Consume)Batches`:       "the option batches of serve and consume, because the handler has another type",
 	`\w+Options\.NoJitter`:                 "jitter: false, because a bool in a struct cannot be omitted",
 	`CreateOptions\.Partitions`:            "the option partition_count",
@@ -22,10 +21,8 @@ var idioms = map[string]string{
 	`Broker\.InspectAll`:                   "topics and inspect in one query, for the command and the page",
 	`Broker\.(Home|Options)`:               "how the broker was opened; C gets the options from the call that opens it",
 
-	`Broker\.(NewService|NewClosing|ReportUnhandled|\w+With\w*Warning)`: "for the bindings, which run handlers and log",
-	`\w+\.(JoinWithin|MaxRecord)`:                                       "for the bindings, whose buffers have a fixed size",
-	`\w+\.(StartSend\w*|AwaitSends)|Consumer\.Wait`:                     "for the bindings' event loops",
-	`Topic\.JoinNew|Consumer\.(Clone|Hurry|NextRebalance)`:              "parts of a service, which the C interface has, too",
+	`Broker\.StartSend(Many)?|Consumer\.Wait`: "for callers that must not block, such as event loops",
+	`Consumer\.NextRebalance`:                 "a part of a service, which the C interface has, too",
 }
 
 // What Go can do, every language can: the kit's table has each method and each field of a result or of options, and

@@ -111,7 +111,7 @@ func (e *Event) causesOfLag(topic *EventTopic, g *EventGroup) map[string]any {
 		"damaged": int64(0), "redeliveries": redeliveries, "paused_since": nowIf(g.Paused), "replaying": isReplaying,
 		"full_windows": fullWindows,
 	}
-	if !isUncertain { // the kit compares a later field only if the expected result has it
+	if !isUncertain { // the kit compares a field only if the expected result has it
 		fields["waiting_since"] = timeValue(earliest(waits))
 	}
 	return fields

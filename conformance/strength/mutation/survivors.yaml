@@ -36,25 +36,20 @@ broker/event:
     service_record.go: {why: its survivors depend on the timing of threads, tests: [broker/event]}
     service_worker.go: {why: its survivors depend on the timing of threads, tests: [broker/event]}
   functions:
-    Broker.logWarning: {survivors: 1, why: "gap: the logged warning, which the tests of file and cluster check"}
     Broker.createGroup: {survivors: 1, why: "gap: a call with two orders"}
     Topic.Consumer: {survivors: 1, why: "gap: a handle for a deleted topic of a file or a cluster"}
-    Consumer.Clone: {survivors: 2, why: "gap: a clone of a consumer"}
-    Consumer.Hurry: {survivors: 1, why: "gap: its effect on a consumer of a cluster"}
     Broker.Backup: {survivors: 2, why: "gap: backups in memory and of a cluster, which the tests of eventbroker check"}
-    IsQuery: {survivors: 1, why: "gap: its result"}
     Consumer.NextAt: {survivors: 1, why: any time before 1970 is refused}
     internals.UseProductionDefaults: {survivors: 4, why: "gap: the backups and the log of a new broker from At"}
-    Topic.StartSendWithin: {survivors: 1, why: "gap: the timeout 0 on a file or a cluster"}
-    Broker.StartSendWithin: {survivors: 2, why: "gap: its result, which the tests of file check"}
-    Broker.StartSendManyWithin: {survivors: 2, why: "gap: its result, which the tests of file check"}
+    Broker.StartSend: {survivors: 2, why: "gap: its result, which the tests of file check"}
+    Broker.StartSendMany: {survivors: 2, why: "gap: its result, which the tests of file check"}
     StartAt: {survivors: 3, why: any time outside the range is refused}
     Sender.waitAtMost: {survivors: 3, why: the timer ends by itself; a limit of 0 or 1 ns ends at once}
     Broker.joinWith: {survivors: 1, why: "gap: the order of a service that tries to join again after an error"}
-    Broker.CreateWithOptionsAndWarning: {survivors: 1, why: "gap: the first of two warnings"}
+    Broker.CreateWith: {survivors: 1, why: "gap: the first of two warnings"}
     Broker.inSteps: {survivors: 1, why: "a single step has the same result"}
     Broker.unknownGroupWarning: {survivors: 1, why: "gap: a change between its two calls"}
-    Consumer.AppendNext: {survivors: 4, why: "gap: a context that ends while a cluster does not answer"}
+    Consumer.next: {survivors: 4, why: "gap: a context that ends while a cluster does not answer"}
     internals.Queued: {survivors: 2, why: "gap: its result, which the tests of admin check"}
     rootText: {survivors: 1, why: "only saves time"}
     unwrapFirst: {survivors: 2, why: "a panic also gives nil; gap: a join of one error"}

@@ -14,7 +14,7 @@ var All = faults.Model[rules, *model.Event]{
 	System: "event", Correct: model.CorrectEventRules, New: model.NewEventWith,
 }.Break(slices.Concat(
 	arguments, topics, members, deliveries, batches, handles, workers, handOvers, sends, ids, pauses, histories,
-	arrivals, unsettledRecords, replays, freedIDs, endedDelays, rejects, reasons, findings, laterFields,
+	arrivals, unsettledRecords, replays, freedIDs, endedDelays, rejects, reasons, findings, inspections,
 ))
 
 var correct = model.CorrectEventRules()

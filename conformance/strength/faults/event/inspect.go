@@ -5,8 +5,8 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/strength/faults"
 )
 
-// laterFields has the faults in the later fields of inspect.
-var laterFields = []fault{
+// inspections has the faults in the result of inspect.
+var inspections = []fault{
 	{
 		What: "by_bytes also counts the partitions that are full.",
 		Around: faults.After(func(e *model.Event, _ call, status any) any {
