@@ -50,20 +50,6 @@ class Logged {
     eb_log entry_{};
 };
 
-/// Returns a number for which C takes 0 as omitted. A 0 that the case gives becomes -1, so that the library refuses it.
-inline std::int64_t zero_if_omitted(const json &options, const char *name) {
-    if (!options.contains(name)) {
-        return 0;
-    }
-    const std::int64_t value = integer(options[name]);
-    return value == 0 ? -1 : value;
-}
-
-/// Returns the option max_attempts as the reference spells it for C.
-inline std::int64_t max_attempts(const json &options, std::int64_t no_limit) {
-    return options.value("max_attempts", json()) == 0 ? no_limit : options.value("max_attempts", std::int64_t{0});
-}
-
 /// Returns the partitions whose bits are set.
 inline std::vector<std::int32_t> partitions_of(std::uint64_t set) {
     std::vector<std::int32_t> partitions;

@@ -67,7 +67,8 @@ struct PubSubTarget : Running {
         options.size = sizeof options;
         options.dispatcher = choose(given.value("dispatcher", "synchronous"), {"synchronous", "lanes", "pool"});
         options.workers = given.value("workers", std::int64_t{0});
-        options.max_attempts = max_attempts(given, EB_PUBSUB_NO_LIMIT);
+        options.max_attempts = given.value("max_attempts", json()) == 0 ? EB_PUBSUB_NO_LIMIT
+                                                                        : given.value("max_attempts", std::int64_t{0});
         options.block_timeout = given.value("block_timeout", std::int64_t{0});
         options.max_payload = given.value("max_payload", std::int64_t{0});
         options.binary = given.value("binary", false);
@@ -119,7 +120,6 @@ std::mutex settling;
 json read_whole_log(PubSubTarget &, const json &call, Span &) {
     settling.lock();
     settling.unlock();
-    take_given_up();
     return read_log(call);
 }
 
@@ -130,7 +130,7 @@ std::int64_t settle(std::uint64_t token, std::int64_t outcome, const std::string
     if (outcome == EB_PUBSUB_FAILED) {
         guard.lock();
     }
-    return eb_pubsub_settle_with_log(token, outcome, why.data(), why.size(), Logged().entry());
+    return eb_pubsub_settle(token, outcome, why.data(), why.size());
 }
 
 /// Calls the handlers for the delivery in the output, and for those that follow at once. Returns how many messages they

@@ -17,6 +17,15 @@ std::int64_t timeout(Started::Limit limit) { return !limit ? -1 : *limit == -1 ?
 
 std::int64_t length(const std::string &text) { return static_cast<std::int64_t>(text.size()); }
 
+/// Returns an option for which C spells a written 0 as EB_OFF. A written -1 gets its invalid neighbour.
+std::int64_t off_if_zero(const json &options, const char *name) {
+    if (!options.contains(name)) {
+        return 0;
+    }
+    const std::int64_t value = integer(options[name]);
+    return value == 0 || value == -1 ? EB_OFF + value : value;
+}
+
 /// Repeats next(left) while it returns EB_EVENT_AGAIN. Returns false if the loop is over.
 bool await(std::int64_t limit, const std::function<std::int64_t(std::int64_t left)> &next) {
     const std::int64_t began = Span::now();
@@ -59,17 +68,17 @@ struct Member : Owned<eb_event_service_close> {
         options.size = sizeof options;
         options.flags = flags | EB_EVENT_SUPERVISED; // cases read the log, and let handlers hang
 
-        options.workers = given.value("workers", options.workers);
-        options.max_attempts = max_attempts(given, EB_EVENT_NO_LIMIT);
-        options.backoff_ms = given.value("backoff", options.backoff_ms);
+        options.workers = off_if_zero(given, "workers");
+        options.max_attempts = off_if_zero(given, "max_attempts");
+        options.backoff_ms = off_if_zero(given, "backoff");
         options.member = member.data();
         options.member_len = member.size();
-        options.max_backoff_ms = given.value("max_backoff", options.max_backoff_ms);
+        options.max_backoff_ms = off_if_zero(given, "max_backoff");
         options.jitter = !given.contains("jitter") ? 0 : given["jitter"] == true ? EB_ON : EB_OFF;
-        options.handler_timeout_ms = given.value("handler_timeout", options.handler_timeout_ms);
+        options.handler_timeout_ms = off_if_zero(given, "handler_timeout");
         options.order = given.contains("order") ? order(given["order"]) : 0;
-        options.prefetch = given.value("prefetch", options.prefetch);
-        options.retry_for_ms = given.value("retry_for", options.retry_for_ms);
+        options.prefetch = off_if_zero(given, "prefetch");
+        options.retry_for_ms = off_if_zero(given, "retry_for");
         size =
             check(eb_event_service(broker, topic.data(), topic.size(), group.data(), group.size(), &options, &handle));
     }
