@@ -1,12 +1,10 @@
-/* The parts of eb_event_at and eb_event_create_with that only C has: structs, marks of handles, flags and frames. */
+/* The parts of eb_event_at and eb_event_create_with that only C has: structs, arrays and marks of handles. */
 #include "file.h"
-
-#include <stddef.h>
 
 static uint64_t in_memory(void) {
     uint64_t broker = 0;
     CHECK_EQ(eb_event_at(S("memory:"), NULL, NULL, &broker), EB_OK);
-    CHECK_EQ(eb_event_create_with(broker, S("t"), 0, NULL, 0, NULL), 1);
+    CHECK_EQ(eb_event_create_with(broker, S("t"), 0, NULL, 0), 1);
     return broker;
 }
 
@@ -18,11 +16,9 @@ static void check_option(eb_at_options options, const char *argument) {
 }
 
 static void test_wrong_options(void) {
-    eb_log log = {.level = EB_LOG_ERROR};
-    check_option((eb_at_options){.size = 7}, "options");
+    check_option((eb_at_options){.size = sizeof(eb_at_options) - 8}, "options");
     check_option((eb_at_options){.capacity_per_partition = -1}, "capacity");
-    check_option((eb_at_options){.size = offsetof(eb_at_options, binary), .max_payload = -1, .binary = 2},
-                 "max_payload");
+    check_option((eb_at_options){.max_payload = -1}, "max_payload");
     check_option((eb_at_options){.binary = 2}, "binary");
     check_option((eb_at_options){.max_bytes = -1}, "max_bytes");
     check_option((eb_at_options){.sync = 3}, "sync");
@@ -31,9 +27,8 @@ static void test_wrong_options(void) {
     check_option((eb_at_options){.credentials = "x", .credentials_len = INT64_MAX}, "credentials");
     check_option((eb_at_options){.certificate = "x", .certificate_len = -1}, "certificate");
     check_option((eb_at_options){.key = "x", .key_len = INT64_MAX}, "key");
-    check_option((eb_at_options){.log = (eb_log *)((uintptr_t)&log + 1)}, "log");
-    check_option((eb_at_options){.ca = "x", .ca_len = -1, .log = &log}, "ca");
-    CHECK_EQ(log.level, EB_LOG_NONE);
+    check_option((eb_at_options){.ca = "x", .ca_len = -1}, "ca");
+    check_option((eb_at_options){.no_create = 1}, "create");
 }
 
 static void test_the_handle_and_adopted_tell_the_home(void) {
@@ -54,22 +49,40 @@ static void test_the_handle_and_adopted_tell_the_home(void) {
     delete_folder(folder);
 }
 
-static void test_the_frame_of_groups(void) {
+/* The wrong group is the last one. Neither the topic nor the group before it is created. */
+static void test_wrong_groups(void) {
+    static const eb_string wrong[] = {{NULL, 0}, {NULL, 1}, {"h", -1}, {"h", INT64_MAX}, {S("")}, {S("a b")}};
+    static eb_string groups[EB_EVENT_MAX_BATCH + 1];
     const uint64_t broker = in_memory();
-    const int64_t names[] = {2, 1, 'g', 1, 'h'}, null_name[] = {1, -1}, too_many[] = {INT64_MAX};
+    for (int64_t i = 0; i < LENGTH(groups); i++)
+        groups[i] = (eb_string){S("g")};
+    CHECK_REFUSES(eb_event_create_with(broker, S("u"), 0, groups, LENGTH(groups)), "groups");
+    CHECK_REFUSES(eb_event_create_with(broker, S("u"), 0, groups, INT64_MAX), "groups");
+    for (int64_t i = 0; i < LENGTH(wrong); i++) {
+        groups[1] = wrong[i];
+        CHECK_REFUSES(eb_event_create_with(broker, S("u"), 0, groups, 2), "groups");
+    }
+    CHECK_EQ(eb_event_delete_topic(broker, S("u")), 0);
+    CHECK_EQ(eb_event_close(broker), EB_OK);
+}
+
+/* The library reads only count names, and only len bytes of each. It keeps copies. */
+static void test_groups(void) {
+    static const int64_t names[] = {2, 1, 'g', 1, 'h'};
+    const uint64_t broker = in_memory();
+    char text[] = "ghi";
+    const eb_string groups[] = {{text, 1}, {text + 1, 1}, {text + 2, 1}};
     int64_t found[8];
-    CHECK_REFUSES(eb_event_create_with(broker, S("u"), 0, names, sizeof names - 8, NULL), "groups");
-    CHECK_REFUSES(eb_event_create_with(broker, S("u"), 0, null_name, sizeof null_name, NULL), "groups");
-    CHECK_REFUSES(eb_event_create_with(broker, S("u"), 0, too_many, sizeof too_many, NULL), "groups");
-    CHECK_EQ(eb_event_create_with(broker, S("u"), 0, names, sizeof names, NULL), 1);
+    CHECK_EQ(eb_event_create_with(broker, S("u"), 0, groups, 2), 1);
+    memset(text, '#', 3);
     CHECK_EQ(eb_event_groups(broker, S("u"), found, sizeof found), sizeof names);
     CHECK(memcmp(found, names, sizeof names) == 0);
     CHECK_EQ(eb_event_close(broker), EB_OK);
 }
 
-/* Reports whether a service with these options gives a new group the order by key. */
-static int orders_by_key(int64_t flags, int64_t order) {
-    const eb_event_service_options options = {.size = sizeof options, .workers = 1, .flags = flags, .order = order};
+/* Reports whether a service with this option gives a new group the order by key. */
+static int orders_by_key(int64_t order) {
+    const eb_event_service_options options = {.size = sizeof options, .order = order};
     const uint64_t broker = in_memory();
     uint64_t service = 0;
     CHECK(eb_event_service(broker, S("t"), S("g"), &options, &service) > 0);
@@ -81,33 +94,15 @@ static int orders_by_key(int64_t flags, int64_t order) {
 }
 
 static void test_only_the_order_0_is_omitted(void) {
-    CHECK(orders_by_key(0, 0));
-    CHECK(orders_by_key(EB_EVENT_NO_DEFAULTS, 0));
-    CHECK(!orders_by_key(0, EB_EVENT_BY_PARTITION));
-}
-
-static void test_wrong_options_of_a_service(void) {
-    const uint64_t broker = in_memory();
-    uint64_t service = 0;
-    eb_event_service_options options = {.size = sizeof options, .retry_for_ms = INT64_MAX};
-    CHECK_REFUSES(eb_event_service(broker, S("t"), S("g"), &options, &service), "retry_for");
-    options.size = offsetof(eb_event_service_options, retry_for_ms); /* an older program has other data there */
-    CHECK(eb_event_service(broker, S("t"), S("g"), &options, &service) > 0);
-    CHECK_EQ(eb_event_service_close(service), EB_OK);
-    options.flags = EB_EVENT_NO_JITTER;
-    options.jitter = 1;
-    CHECK_REFUSES(eb_event_service(broker, S("t"), S("g"), &options, &service), "jitter");
-    options.flags = EB_EVENT_DEFAULT_ATTEMPTS;
-    options.max_attempts = 1;
-    CHECK_REFUSES(eb_event_service(broker, S("t"), S("g"), &options, &service), "flags");
-    CHECK_EQ(eb_event_close(broker), EB_OK);
+    CHECK(orders_by_key(0));
+    CHECK(!orders_by_key(EB_EVENT_BY_PARTITION));
 }
 
 int main(void) {
     test_wrong_options();
     test_the_handle_and_adopted_tell_the_home();
-    test_the_frame_of_groups();
+    test_wrong_groups();
+    test_groups();
     test_only_the_order_0_is_omitted();
-    test_wrong_options_of_a_service();
     return 0;
 }

@@ -17,6 +17,13 @@
 /* A string literal as (pointer, length). */
 #define S(literal) (literal), (int64_t)(sizeof(literal) - 1)
 
+/* A pointer to the options of a send, for example WITH(.key = S("k")). */
+#define WITH(...) (&(const eb_event_send_options){.size = sizeof(eb_event_send_options), __VA_ARGS__})
+#define IN_PARTITION(number) .has_partition = 1, .partition = (number)
+#define AT_TIME(ms) .has_time = 1, .time_ms = (ms)
+
+#define LENGTH(array) ((int64_t)(sizeof(array) / sizeof *(array)))
+
 #define CHECK(condition) check((condition), #condition, __FILE__, __LINE__)
 #define CHECK_EQ(got, want) check_eq((int64_t)(got), (int64_t)(want), #got, __FILE__, __LINE__)
 /* The call returned the status, and the message of eb_last_error is exactly this one. */

@@ -65,17 +65,17 @@ static void test_a_stop_ends_the_sender_that_follows_a_task(void) {
     const uint64_t broker = full_broker(1);
     uint64_t service = joined_service(broker);
     uint64_t own = 0, unrelated = 0;
-    int64_t offset;
+    eb_event_receipt receipt;
     CHECK_EQ(eb_event_service_next(service, 7, 0, -1, -1, buffer, sizeof buffer, NULL), EB_EVENT_RECORD);
-    CHECK_EQ(eb_event_sender(broker, S("t"), 0, S("b"), S(""), &unrelated), EB_OK);
-    CHECK_EQ(eb_event_sender(broker, S("t"), 0, S("c"), S(""), &own), EB_OK);
+    CHECK_EQ(eb_event_start_send(broker, S("t"), S("b"), NULL, -1, &unrelated), EB_OK);
+    CHECK_EQ(eb_event_start_send(broker, S("t"), S("c"), NULL, -1, &own), EB_OK);
     CHECK_EQ(eb_event_sender_follow(unrelated, 8), EB_OK);
     CHECK_EQ(eb_event_sender_follow(own, 7), EB_OK);
     CHECK_EQ(eb_event_service_stop(service), EB_OK);
     CHECK_EQ(eb_event_sender_wait(own, 60000), 1);
-    CHECK_EQ(eb_event_sender_stop(own, &offset), EB_FULL);
+    CHECK_EQ(eb_event_sender_stop(own, &receipt, 1), EB_FULL);
     CHECK_EQ(eb_event_sender_wait(unrelated, 0), 0);
-    CHECK_EQ(eb_event_sender_stop(unrelated, &offset), EB_FULL);
+    CHECK_EQ(eb_event_sender_stop(unrelated, &receipt, 1), EB_FULL);
     CHECK_EQ(eb_event_service_fail(service, EB_EVENT_IN_HANDLER, record->delivery, S("full"), NULL), EB_EVENT_IGNORED);
     CHECK_EQ(eb_event_service_close(service), EB_OK);
 
@@ -96,7 +96,6 @@ static void test_closing_pubsub_ends_the_wait_of_its_handler(void) {
     const uint64_t broker = full_broker(1);
     uint64_t pubsub = pubsub_broker_with_topic(EB_PUBSUB_LANES, 1);
     uint64_t worker = 0;
-    int64_t offset;
     struct delivery d;
     pthread_t closer;
     CHECK_EQ(eb_pubsub_subscribe(pubsub, S("t"), S("n"), 1, NULL, &worker), EB_OK);
@@ -105,7 +104,7 @@ static void test_closing_pubsub_ends_the_wait_of_its_handler(void) {
     CHECK_EQ(eb_pubsub_wait(worker, 60000, &d, sizeof d), 1);
     CHECK_EQ(eb_pubsub_confirm(d.header.token, &d, sizeof d), 2);
     CHECK_EQ(pthread_create(&closer, NULL, close_pubsub, &pubsub), 0);
-    CHECK_EQ(eb_event_send(broker, S("t"), 0, S("c"), S(""), 60000, &offset), EB_FULL);
+    CHECK_EQ(eb_event_send(broker, S("t"), S("c"), NULL, 60000, NULL), EB_FULL);
     CHECK(strstr(last_error(), "a stop has ended the wait") != NULL);
     CHECK(eb_pubsub_settle(d.header.token, EB_PUBSUB_FAILED, S("full")) >= 0);
     CHECK_EQ(pthread_join(closer, NULL), 0);

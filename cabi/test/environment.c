@@ -42,7 +42,7 @@ static void test_connect(void) {
     const struct url url = refusing_server();
     uint64_t broker = 0;
     CHECK_EQ(setenv("SECRETS", "no-such-folder", 1), 0);
-    check_failure(eb_event_connect(url.text, (int64_t)strlen(url.text), S("orders"), 1, &options, &broker),
+    check_failure(eb_message_connect(url.text, (int64_t)strlen(url.text), S("orders"), 1, &options, &broker),
                   "/no-such-folder/app.creds");
 }
 

@@ -1,50 +1,47 @@
-/* An event broker in a file: options, handles and the log. */
+/* An event broker in a file: options and handles. */
 #include "file.h"
 
-#include <stddef.h>
-
-static void check_refused(eb_file_options options, const char *argument) {
+static void check_refused(eb_at_options options, const char *argument) {
     uint64_t broker;
     CHECK_REFUSES(try_open(options, NULL, &broker), argument);
 }
 
 static void wrong_options(void) {
-    check_refused((eb_file_options){.size = 7}, "options");
-    check_refused((eb_file_options){.binary = 2}, "binary");
-    check_refused((eb_file_options){.kafka_limits = -2}, "kafka_limits");
-    check_refused((eb_file_options){.no_create = 2}, "no_create");
-    check_refused((eb_file_options){.sync = EB_OFF - 1}, "sync");
-    check_refused((eb_file_options){.sync = EB_SYNC_SENDS + 1}, "sync");
-    check_refused((eb_file_options){.timeout = INT64_MAX}, "timeout");
-
-    eb_log log = {.level = EB_LOG_ERROR};
-    check_refused((eb_file_options){.log = (eb_log *)((uintptr_t)&log + 1)}, "log");
-    check_refused((eb_file_options){.size = offsetof(eb_file_options, log), .binary = 2, .log = &log}, "binary");
-    CHECK_EQ(log.level, EB_LOG_ERROR); /* a program with shorter options has other data in its place */
-    check_refused((eb_file_options){.binary = 2, .log = &log}, "binary");
-    CHECK_EQ(log.level, EB_LOG_NONE);
+    check_refused((eb_at_options){.size = 7}, "options");
+    check_refused((eb_at_options){.binary = 2}, "binary");
+    check_refused((eb_at_options){.no_create = 2}, "no_create");
+    check_refused((eb_at_options){.no_create = EB_OFF}, "no_create");
+    check_refused((eb_at_options){.sync = EB_OFF - 1}, "sync");
+    check_refused((eb_at_options){.sync = EB_SYNC_SENDS + 1}, "sync");
+    check_refused((eb_at_options){.timeout = INT64_MAX}, "timeout");
     CHECK(access(PATH, F_OK) != 0);
 }
 
+static void no_create(void) {
+    check_refused((eb_at_options){.no_create = 1}, "address");
+    CHECK(access(PATH, F_OK) != 0 && access(PATH "-lock", F_OK) != 0);
+    CHECK_EQ(eb_event_close(open_with((eb_at_options){0})), EB_OK);
+    close_and_delete(open_with((eb_at_options){.no_create = 1}));
+}
+
 /* Creates the file with the options, and opens it again without any. */
-static void check_adopted(eb_file_options options, eb_event_options want) {
+static void check_adopted(eb_at_options options, eb_event_options want) {
     uint64_t broker = 0;
     eb_event_options adopted = {.size = want.size};
     CHECK_EQ(eb_event_close(open_with(options)), EB_OK);
-    CHECK_EQ(eb_event_open(S(PATH), NULL, &adopted, &broker), EB_OK);
+    CHECK_EQ(eb_event_at(S(PATH), NULL, &adopted, &broker), EB_OK);
     CHECK_EQ(memcmp(&adopted, &want, sizeof want), 0);
     close_and_delete(broker);
 }
 
 static void kept_options(void) {
-    const eb_file_options others = {.max_payload = 5, .binary = EB_ON, .kafka_limits = EB_OFF, .max_bytes = 7000};
-    check_adopted((eb_file_options){0}, (eb_event_options){sizeof(eb_event_options), EB_EVENT_MAX_PAYLOAD, 0, 1, 0});
-    check_adopted(others, (eb_event_options){sizeof(eb_event_options), 5, 1, 0, 7000});
-    check_adopted(others, (eb_event_options){offsetof(eb_event_options, binary), 5, 0, 0, 0});
+    const eb_at_options others = {.max_payload = 5, .binary = EB_ON, .max_bytes = 7000};
+    check_adopted((eb_at_options){0}, (eb_event_options){sizeof(eb_event_options), EB_EVENT_MAX_PAYLOAD, 0, 1, 0});
+    check_adopted(others, (eb_event_options){sizeof(eb_event_options), 5, 1, 1, 7000});
 }
 
 static void handles(void) {
-    const uint64_t broker = open_with((eb_file_options){0});
+    const uint64_t broker = open_with((eb_at_options){0});
     const uint64_t topic = topic_of(broker);
     const uint64_t consumer = consumer_of(topic);
     const uint64_t both = EB_CONNECTED | EB_FILE;
@@ -57,34 +54,12 @@ static void handles(void) {
     close_and_delete(broker);
 }
 
-static int64_t send_one(uint64_t broker) {
-    int64_t offset;
-    return eb_event_send(broker, S("t"), 0, S("x"), "", 0, 0, &offset);
-}
-
-static void log_entries(void) {
-    eb_log log;
-    const uint64_t broker = open_with((eb_file_options){0});
-    const uint64_t topic = topic_of(broker);
-    CHECK_REFUSES(eb_next_log(broker, -2, &log), "timeout");
-    CHECK_REFUSES(eb_next_log(broker | EB_NO_WAIT, 0, &log), "handle");
-    CHECK_EQ(eb_next_log(topic, -1, &log), -1);
-    CHECK_EQ(eb_event_topic_close(topic), EB_OK);
-    CHECK_EQ(eb_next_log(broker, 1, &log), 0);
-    CHECK_EQ(log.level, EB_LOG_NONE);
-    CHECK(eb_event_create_group(broker, S("t"), S("g"), 0) >= 0);
-    CHECK_EQ(send_one(broker), 0);
-    CHECK_EQ(eb_event_delete_topic(broker, S("t")), 1); /* warns of the unhandled record */
-    close_and_delete(broker);
-    CHECK_EQ(eb_next_log(broker, 0, &log), 1); /* the entry has outlived the broker */
-    CHECK_EQ(log.level, EB_LOG_WARNING);
-    CHECK_EQ(eb_next_log(broker, -1, &log), -1);
-}
-
 #ifndef _WIN32 /* which cannot rename an open file */
+static int64_t send_one(uint64_t broker) { return eb_event_send(broker, S("t"), S("x"), NULL, 0, NULL); }
+
 static void lost_file(int is_replaced, int sends_again) {
-    const uint64_t broker = open_with((eb_file_options){0});
-    CHECK_EQ(send_one(broker), 0);
+    const uint64_t broker = open_with((eb_at_options){0});
+    CHECK_EQ(send_one(broker), EB_OK);
     CHECK_EQ(rename(PATH, "moved"), 0);
     if (is_replaced) {
         FILE *other = fopen(PATH, "w");
@@ -107,9 +82,9 @@ int main(void) {
     const char *folder = enter_new_folder();
     CHECK(folder != NULL);
     wrong_options();
+    no_create();
     kept_options();
     handles();
-    log_entries();
 #ifndef _WIN32
     lost_file(0, 0);
     lost_file(0, 1);

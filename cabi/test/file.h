@@ -6,12 +6,12 @@
 
 #define PATH "broker" /* in a temporary folder, which is the current one */
 
-static inline int64_t try_open(eb_file_options options, eb_event_options *adopted, uint64_t *broker) {
+static inline int64_t try_open(eb_at_options options, eb_event_options *adopted, uint64_t *broker) {
     options.size = options.size == 0 ? (int64_t)sizeof options : options.size;
-    return eb_event_open(S(PATH), &options, adopted, broker);
+    return eb_event_at(S(PATH), &options, adopted, broker);
 }
 
-static inline uint64_t open_with(eb_file_options options) {
+static inline uint64_t open_with(eb_at_options options) {
     uint64_t broker = 0;
     CHECK_EQ(try_open(options, NULL, &broker), EB_OK);
     CHECK(eb_event_create(broker, S("t"), 2) >= 0);

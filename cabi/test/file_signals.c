@@ -38,14 +38,14 @@ static int64_t join(uint64_t broker, const char *member) {
 /* The role "parent": joins, forks a child that lives on, and dies without closing the broker. */
 static void be_parent(void) {
     char byte;
-    CHECK_EQ(join(open_with((eb_file_options){0}), "parent"), 1);
+    CHECK_EQ(join(open_with((eb_at_options){0}), "parent"), 1);
     const pid_t child = fork();
     CHECK(child >= 0);
     _exit(child == 0 ? (int)read(STDIN_FILENO, &byte, 1) : 0);
 }
 
 static void forked_child_keeps_no_member(void) {
-    const uint64_t broker = open_with((eb_file_options){0});
+    const uint64_t broker = open_with((eb_at_options){0});
     int input;
     int status = -1;
     CHECK_EQ(join(broker, "m"), 2);
@@ -60,7 +60,7 @@ static void forked_child_keeps_no_member(void) {
 /* The role "holder": has the lock of the file most of the time. */
 static void be_holder(void) {
     prctl(PR_SET_PDEATHSIG, SIGKILL);
-    for (const uint64_t broker = open_with((eb_file_options){0});;) {
+    for (const uint64_t broker = open_with((eb_at_options){0});;) {
         CHECK(join(broker, "holder") >= 0);
         CHECK_EQ(eb_event_leave(broker, S("t"), S("g"), S("holder")), 1);
     }
@@ -117,8 +117,8 @@ static int64_t wait_with(int signal, bool has_handler, uint64_t broker) {
 
 static void signals_end_the_wait_for_the_lock(void) {
     enum { SHORT = 200 };
-    const uint64_t impatient = open_with((eb_file_options){.timeout = SHORT});
-    const uint64_t patient = open_with((eb_file_options){.timeout = 2 * HANG_LIMIT_MS});
+    const uint64_t impatient = open_with((eb_at_options){.timeout = SHORT});
+    const uint64_t patient = open_with((eb_at_options){.timeout = 2 * HANG_LIMIT_MS});
     int input;
     const pid_t holder = start("holder", &input);
     stop_with_lock(holder, impatient);

@@ -29,33 +29,6 @@ static int64_t publish(const void *messages, int64_t len, void *offsets, int64_t
     return status == EB_OK ? 16 : status;
 }
 
-static int64_t send_one(const void *attributes, int64_t len, void *offset, int64_t size) {
-    static uint64_t broker;
-    if (broker == 0)
-        broker = broker_with_topic(1000, 1);
-    CHECK(size >= 8);
-    const int64_t status = eb_event_send(broker, S("t"), 0, S("x"), attributes, len, 0, offset);
-    return status == 0 ? 8 : status;
-}
-
-static int64_t send_many(const void *records, int64_t len, void *positions, int64_t size) {
-    static uint64_t broker;
-    if (broker == 0)
-        broker = broker_with_topic(1000, 2);
-    CHECK(size >= 32);
-    const int64_t status = eb_event_send_many(broker, S("t"), records, len, 2, 0, positions);
-    return status == EB_OK ? 32 : status;
-}
-
-static int64_t send_record(const void *record, int64_t len, void *receipt, int64_t size) {
-    static uint64_t broker;
-    if (broker == 0)
-        broker = broker_with_topic(1000, 2);
-    CHECK(size >= 24);
-    const int64_t status = eb_event_send_record(broker, S("t"), record, len, 0, receipt);
-    return status == EB_OK ? 24 : status;
-}
-
 static int64_t decode_subscription(const void *bytes, int64_t len, void *out, int64_t cap) {
     return eb_assign_decode_subscription(bytes, len, out, cap);
 }
@@ -79,8 +52,7 @@ static void malformed(function *f, const int64_t *frame, int64_t len, const char
     int64_t changed[64] = {0};
     memcpy(changed, frame, (size_t)len);
     CHECK(call(f, frame, len) > 0);
-    for (int64_t wrong = f == send_one ? 1 : 0; /* attributes may be empty */ wrong <= len + 16;
-         wrong += f == publish ? 8 : 1) /* messages must be aligned */
+    for (int64_t wrong = 0; wrong <= len + 16; wrong += f == publish ? 8 : 1) /* messages must be aligned */
         if (wrong != len)
             CHECK_REFUSES(call(f, changed, wrong), argument);
     for (int64_t word = 0; word < len / 8; word++) {
@@ -144,20 +116,6 @@ int main(void) {
     static const int64_t group[] = {1, 1, 't', 3, 2, 1, 'a', -1, 1, 1, 't', 1, 'b', 1, 'i', 1, 1, 't'};
     malformed(eb_assign_range, group, sizeof group, "frame");
     too_small(eb_assign_range, group, sizeof group);
-
-    /* The time 7, the key "k", and the header "n" with the value "v". */
-    static const int64_t attributes[] = {7, 1, 'k', 1, 1, 'n', 1, 'v'};
-    malformed(send_one, attributes, sizeof attributes, "attributes");
-
-    /* The payload "a" with these attributes, and the payload "b" for partition 1. */
-    static const int64_t records[] = {-1, 1, 'a', 7, 1, 'k', 1, 1, 'n', 1, 'v', 1, 1, 'b', 7, 0, 0};
-    malformed(send_many, records, sizeof records, "records");
-    CHECK_REFUSES(send_many(records, INT64_MAX, buf, sizeof buf), "records");
-
-    /* The first of them, with the id "i" and a delay, which replaces an earlier record. */
-    static const int64_t record[] = {-1, 1, 'a', 7, 1, 'k', 1, 1, 'n', 1, 'v', 1, 'i', 1000, 0, EB_EVENT_LATEST};
-    malformed(send_record, record, sizeof record, "record");
-    CHECK_REFUSES(send_record(record, INT64_MAX, buf, sizeof buf), "record");
 
     static const int64_t messages[] = {0, 8, 1, 8, 0, 0};
     malformed(publish, messages, sizeof messages, "messages");

@@ -6,6 +6,7 @@
 /* These may be NULL. */
 static bool is_optional(const Function &f, const Parameter &p) {
     return p.name == "options" || p.name == "rules" || p.name == "log" || p.name == "adopted" || p.name == "failed" ||
+           p.name == "entry" || p.name == "receipt" || (f.name == "eb_event_send_many" && p.name == "receipts") ||
            (f.name == "eb_pubsub_subscribe" && p.name == "worker");
 }
 
@@ -98,7 +99,7 @@ int main(int, char **arguments) {
     const uint64_t closed = broker_with_topic(1, 1);
     CHECK_EQ(eb_event_close(closed), EB_OK);
     for (const Function &f : functions)
-        if (!f.closes() && f.parameters[0].name != "call") /* see deprecated.c */
+        if (!f.closes())
             check_pointers(f, open[f.kind()]);
     open.erase("");
     for (const Function &f : functions)

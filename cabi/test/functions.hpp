@@ -28,11 +28,12 @@ struct Parameter {
 /* For all parameters that a function writes to. */
 inline int64_t buffer[1024];
 
-/* A batch with one empty message, or with one position. Its first word is a frame without names. */
+/* A batch with one empty message, or with one position. */
 inline const int64_t batch[2] = {0, 0};
 
-/* A frame with one empty record for partition 0. eb_event_send_many takes its first five words. */
-inline const int64_t empty_record[9] = {};
+/* One record for eb_event_send_many, and one group for eb_event_create_with. */
+inline const eb_event_producer_record empty_record = {"", 0, nullptr};
+inline const eb_string group_name = {S("x")};
 
 /* A settlement of the first delivery, which open_handles ends. */
 inline eb_event_settlement settlement = {0, 1, EB_EVENT_REJECT, 0, 0};
@@ -51,8 +52,7 @@ struct Function {
     /* Returns the kind of the handle, for example "event topic", or "" if the function needs no open handle. */
     std::string kind() const {
         const std::string system = name.substr(3, name.find('_', 3) - 3);
-        const bool takes_any = system == "report" || name == "eb_next_log";
-        return parameters[0].type == "uint64_t" && !takes_any ? system + " " + parameters[0].name : "";
+        return parameters[0].type == "uint64_t" && system != "report" ? system + " " + parameters[0].name : "";
     }
 
     /* Closing a handle always succeeds. */
@@ -76,22 +76,16 @@ struct Function {
                                   : parameter == "url"                                      ? "%"
                                   : parameter == "adopted"                                  ? nullptr
                                   : parameter == "messages" || parameter == "positions"     ? (const void *)batch
-                                  : parameter == "groups"                                   ? (const void *)batch
-                                  : parameter == "records" || parameter == "record"         ? (const void *)empty_record
-                                  : has_length(i)                                           ? "x"
-                                                                                            : (const void *)buffer;
-            a[i] = parameter == "cap"              ? sizeof buffer / 4
-                   : parameter == "not_before_ms"  ? 0
-                   : parameter == "last"           ? 0
-                   : parameter == "offset"         ? 0
-                   : parameter == "after"          ? 0
-                   : parameter == "size"           ? sizeof(eb_event_failure)
-                   : parameter == "messages_len"   ? sizeof batch
-                   : parameter == "records_len"    ? (name.find("_many") == name.npos ? sizeof empty_record : 5 * 8)
-                   : parameter == "record_len"     ? sizeof empty_record
-                   : parameter == "groups_len"     ? 8
-                   : parameter == "attributes_len" ? 0
-                                                   : 1;
+                                  : parameter == "groups"                                   ? (const void *)&group_name
+                                  : parameter == "records" ? (const void *)&empty_record
+                                  : has_length(i)          ? "x"
+                                                           : (const void *)buffer;
+            a[i] = parameter == "cap"            ? sizeof buffer / 4
+                   : parameter == "last"         ? 0
+                   : parameter == "offset"       ? 0
+                   : parameter == "after"        ? 0
+                   : parameter == "messages_len" ? sizeof batch
+                                                 : 1;
             if (parameters[i].is_pointer())
                 a[i] = reinterpret_cast<int64_t>(pointer);
         }
@@ -145,8 +139,10 @@ inline std::map<std::string, uint64_t> open_handles() {
 
     uint64_t poller = 0;
     uint64_t sender = 0;
-    CHECK_EQ(eb_event_sender(event, S("t"), 3, S("x"), "", 0, &sender), EB_OK);
-    CHECK_EQ(eb_event_send_later(event, S("t"), 3, S("x"), "", 0, 86400000, 0, 0, buffer), 3);
+    eb_event_send_options delayed = {};
+    delayed.size = sizeof delayed;
+    delayed.delay_ms = 86400000;
+    CHECK_EQ(eb_event_start_send(event, S("t"), S("x"), &delayed, -1, &sender), EB_OK);
     CHECK_EQ(eb_event_poller(any_descriptor(), &poller), EB_OK);
 
     uint64_t services[2] = {}; /* a record waits for the first; the second has given up on its handler */

@@ -33,7 +33,7 @@ static void start(struct worker *w) {
     CHECK_EQ(eb_event_consumer_next(w->consumer, NULL, 0, 1, -1, buf, sizeof buf), 1);
     w->done = (eb_event_settlement){.delivery = 1, .outcome = EB_EVENT_REJECT};
     CHECK_EQ(pthread_create(&w->thread, NULL, work, w), 0);
-    while (eb_event_dead_letters(w->broker, S("t"), S("g"), buf, sizeof buf) == 0)
+    while (eb_event_failures(w->broker, S("t"), S("g"), buf, sizeof buf) == 0)
         usleep(100);
 }
 
@@ -141,15 +141,8 @@ static void wrong_counts(void) {
     CHECK_EQ(eb_event_discard(broker, S("t"), S("g"), deliveries, 1), 0);
 }
 
-static void failures(void) {
+static void wrong_times(void) {
     const uint64_t broker = broker_with_topic(1, 1);
-    const eb_event_failure headers[2] = {{.record.delivery = 7}, {.record.delivery = 9}};
-    int64_t deliveries[3] = {0};
-    CHECK_REFUSES(eb_event_deliveries(headers, sizeof(eb_event_record), 2, deliveries), "size");
-    CHECK_REFUSES(eb_event_deliveries(headers, sizeof *headers, INT64_MAX, deliveries), "count");
-    CHECK_EQ(eb_event_deliveries(headers, sizeof *headers, 2, deliveries), EB_OK);
-    CHECK(deliveries[0] == 7 && deliveries[1] == 9 && deliveries[2] == 0);
-
     const int64_t times[] = {-2, INT64_MIN, INT64_MAX, INT64_C(-62135596800000)}; /* the last is the zero time of Go */
     eb_event_settlement done = {.delivery = 1};
     uint64_t partitions;
@@ -160,7 +153,7 @@ static void failures(void) {
 }
 
 int main(void) {
-    failures();
+    wrong_times();
     wrong_counts();
     waking();
     buffers();

@@ -1,20 +1,14 @@
 /* EB_NO_WAIT: calls that an event loop may make. */
 #include "file.h"
 
-#define FRAME(words) (words), (int64_t)sizeof(words)
-#define NONE "", 0 /* attributes */
-
-static const int64_t short_record[] = {0, 1, 'x', 7, 0, 0};
-static const int64_t full_record[] = {0, 1, 'x', 7, 0, 0, 0, 0, 0, 0};
-
-static int64_t offset;
+static eb_event_receipt receipt;
 static struct {
     eb_event_consumer_record header;
     char payload[EB_EVENT_DEFAULT_PAYLOAD + EB_EVENT_MIN_ATTRIBUTES];
 } taken;
 
 static uint64_t open_file(int64_t sync) {
-    return open_with((eb_file_options){.max_payload = EB_EVENT_DEFAULT_PAYLOAD, .sync = sync});
+    return open_with((eb_at_options){.max_payload = EB_EVENT_DEFAULT_PAYLOAD, .sync = sync});
 }
 
 static uint64_t service_of(uint64_t broker) {
@@ -24,7 +18,9 @@ static uint64_t service_of(uint64_t broker) {
     return service;
 }
 
-static int64_t send_one(uint64_t broker) { return eb_event_send(broker, S("t"), 0, S("x"), NONE, 0, &offset); }
+static int64_t send_one(uint64_t broker) {
+    return eb_event_send(broker, S("t"), S("x"), WITH(IN_PARTITION(0)), 0, &receipt);
+}
 
 static int64_t take(uint64_t service, int64_t last) {
     return eb_event_service_next(service, 0, last, -1, 0, &taken, sizeof taken, NULL);
@@ -35,18 +31,10 @@ static int64_t finish(uint64_t service, int64_t outcome) {
 }
 
 static void check_all_sends(uint64_t broker, uint64_t topic, int64_t want) {
-    eb_event_position position;
-    eb_event_receipt receipt;
+    const eb_event_producer_record record = {S("x"), NULL};
     CHECK_EQ(send_one(broker), want);
-    CHECK_EQ(eb_event_send_later(broker, S("t"), 0, S("x"), NONE, 0, 0, 0, &offset), want);
-    CHECK_EQ(eb_event_send_many(broker, S("t"), FRAME(short_record), 1, 0, &position), want);
-    CHECK_EQ(eb_event_send_record(broker, S("t"), FRAME(full_record), 0, &receipt), want);
-    CHECK_EQ(eb_event_send_records(broker, S("t"), FRAME(full_record), 1, 0, &receipt), want);
-    CHECK_EQ(eb_event_topic_send(topic, 0, S("x"), NONE, 0, &offset), want);
-    CHECK_EQ(eb_event_topic_send_later(topic, 0, S("x"), NONE, 0, 0, 0, &offset), want);
-    CHECK_EQ(eb_event_topic_send_many(topic, FRAME(short_record), 1, 0, &position), want);
-    CHECK_EQ(eb_event_topic_send_record(topic, FRAME(full_record), 0, &receipt), want);
-    CHECK_EQ(eb_event_topic_send_records(topic, FRAME(full_record), 1, 0, &receipt), want);
+    CHECK_EQ(eb_event_send_many(broker, S("t"), &record, 1, 0, NULL), want);
+    CHECK_EQ(eb_event_topic_send(topic, S("x"), NULL, 0, NULL), want);
 }
 
 /* A slow disk may refuse any call, so the rounds go on until each call has succeeded with the bit. */
@@ -58,7 +46,7 @@ static void calls_succeed(int64_t sync) {
         CHECK(round < 1000000);
         int64_t got = send_one(broker | EB_NO_WAIT);
         has_sent |= got != EB_WOULD_WAIT;
-        CHECK_EQ(got == EB_WOULD_WAIT ? send_one(broker) : got, 0);
+        CHECK_EQ(got == EB_WOULD_WAIT ? send_one(broker) : got, EB_OK);
         got = take(service | EB_NO_WAIT, 0);
         has_taken |= got != EB_WOULD_WAIT;
         CHECK_EQ(got == EB_WOULD_WAIT ? take(service, 0) : got, EB_EVENT_RECORD);
@@ -75,8 +63,8 @@ static void sends_need_a_sync(int64_t sync) {
     const uint64_t broker = open_file(sync);
     const uint64_t topic = topic_of(broker);
     check_all_sends(broker | EB_NO_WAIT, topic | EB_NO_WAIT, EB_WOULD_WAIT);
-    CHECK_EQ(send_one(broker), 0);
-    CHECK_EQ(offset, 0);
+    CHECK_EQ(send_one(broker), EB_OK);
+    CHECK_EQ(receipt.offset, 0);
     CHECK_EQ(eb_event_topic_close(topic), EB_OK);
     close_and_delete(broker);
 }
@@ -89,10 +77,10 @@ static void sends_sync_later(void) {
     int64_t got = EB_WOULD_WAIT;
     for (int64_t round = 0; got == EB_WOULD_WAIT; round++) {
         CHECK(round < 1000000);
-        CHECK_EQ(send_one(broker), 0);
+        CHECK_EQ(send_one(broker), EB_OK);
         got = send_one(broker | EB_NO_WAIT | EB_SYNC_LATER);
     }
-    CHECK_EQ(got, 0);
+    CHECK_EQ(got, EB_OK);
     CHECK_EQ(eb_event_waiter_wait(waiter, -1, NULL), EB_OK);
     close_and_delete(broker);
     CHECK_EQ(eb_event_waiter_wait(late, -1, NULL), EB_OK);
@@ -104,7 +92,7 @@ static void sends_sync_later(void) {
 static void settlements_need_a_sync(void) {
     const uint64_t broker = open_file(1);
     const uint64_t service = service_of(broker);
-    CHECK_EQ(send_one(broker), 0);
+    CHECK_EQ(send_one(broker), EB_OK);
     CHECK_EQ(take(service, 0), EB_EVENT_RECORD);
     CHECK_EQ(take(service | EB_NO_WAIT, taken.header.delivery), EB_WOULD_WAIT);
     CHECK_EQ(finish(service | EB_NO_WAIT, EB_EVENT_ACK), EB_WOULD_WAIT);
@@ -120,7 +108,8 @@ static void no_effect_in_memory(void) {
     const uint64_t broker = broker_with_topic(10, 1);
     const uint64_t topic = topic_of(broker);
     const uint64_t service = service_of(broker);
-    check_all_sends(broker | EB_NO_WAIT, topic | EB_NO_WAIT, 0);
+    check_all_sends(broker | EB_NO_WAIT, topic | EB_NO_WAIT, EB_OK);
+    check_all_sends(broker | EB_NO_WAIT | EB_SYNC_LATER, topic | EB_NO_WAIT | EB_SYNC_LATER, EB_OK);
     CHECK_EQ(take(service | EB_NO_WAIT, 0), EB_EVENT_RECORD);
     CHECK_EQ(finish(service | EB_NO_WAIT, EB_EVENT_RELEASE), EB_OK);
     CHECK_EQ(eb_event_service_close(service), EB_OK);
@@ -135,7 +124,8 @@ static void refusals(void) {
     CHECK_REFUSES(eb_event_create(broker | EB_NO_WAIT, S("u"), 1), "handle");
     CHECK_REFUSES(eb_event_close(broker | EB_NO_WAIT), "handle");
     CHECK_REFUSES(eb_event_topic_close(topic | EB_NO_WAIT), "handle");
-    CHECK_REFUSES(eb_event_send(broker | EB_NO_WAIT, S("t"), 0, S("x"), NONE, 0, NULL), "offset");
+    CHECK_REFUSES(eb_event_start_send(broker | EB_NO_WAIT, S("t"), S("x"), NULL, 0, &(uint64_t){0}), "handle");
+    CHECK_REFUSES(eb_event_send(broker | EB_NO_WAIT, S("t"), NULL, 0, NULL, 0, NULL), "payload");
     CHECK_REFUSES(eb_event_service_next(service | EB_NO_WAIT, 0, 0, -1, 0, NULL, 0, NULL), "buf");
     CHECK_EQ(eb_event_service_close(service), EB_OK);
     CHECK_EQ(eb_event_topic_close(topic), EB_OK);

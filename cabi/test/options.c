@@ -1,4 +1,4 @@
-/* Options begin with their size, because a program may have been built with an older or a newer header. */
+/* Options begin with their size, because a program may have been built with a newer header. */
 #include "check.h"
 
 #include <netinet/in.h>
@@ -26,7 +26,7 @@ static const struct system {
 };
 
 static void sizes(const struct system *system) {
-    static const int64_t wrong[] = {0, 7, -1, INT64_MAX};
+    const int64_t wrong[] = {0, 7, system->size - 8, -1, INT64_MAX};
     int64_t options[16] = {0};
     uint64_t broker = 7;
     for (size_t i = 0; i < sizeof wrong / sizeof *wrong; i++) {
@@ -37,8 +37,6 @@ static void sizes(const struct system *system) {
     options[system->max_payload] = -1;
     CHECK_REFUSES(system->open(options, &broker), "max_payload");
     CHECK_EQ(broker, 7);
-    options[0] = sizeof options[0]; /* an older program: the rest is not read */
-    CHECK_EQ(system->open(options, &broker), EB_OK);
     options[system->max_payload] = 0;
     options[0] = system->size + 8; /* a newer program: its new option must not be used */
     CHECK_EQ(system->open(options, &broker), EB_OK);
@@ -46,38 +44,29 @@ static void sizes(const struct system *system) {
     CHECK_REFUSES(system->open(options, &broker), "options");
 }
 
-/* The options binary and kafka_limits are 0 or 1. An older program does not have them. */
+/* The options binary and kafka_limits are 0 or 1. */
 static void switches(const struct system *system) {
     static const int64_t wrong[] = {EB_OFF, 2, WIDE, WIDE + 1, INT64_MIN};
     static const char *const names[] = {"binary", "kafka_limits"};
     for (int64_t i = 0; i < 2; i++) {
-        int64_t options[16] = {0};
+        int64_t options[16] = {system->size};
         int64_t *option = &options[system->binary + (size_t)i];
         uint64_t broker;
         for (size_t w = 0; w < sizeof wrong / sizeof *wrong; w++) {
             *option = wrong[w];
-            options[0] = system->size;
             CHECK_REFUSES(system->open(options, &broker), names[i]);
-            options[0] = 8 * (int64_t)system->binary;
-            CHECK_EQ(system->open(options, &broker), EB_OK);
         }
         *option = 1;
-        options[0] = system->size;
         CHECK_EQ(system->open(options, &broker), EB_OK);
     }
 }
 
-/* A program that was built before max_bytes has other data in its place. */
 static void byte_limits(void) {
-    eb_event_options event = {.size = sizeof event, .max_bytes = -1};
-    eb_message_options message = {.size = sizeof message, .max_bytes = -1};
+    const eb_event_options event = {.size = sizeof event, .max_bytes = -1};
+    const eb_message_options message = {.size = sizeof message, .max_bytes = -1};
     uint64_t broker;
     CHECK_REFUSES(eb_event_new(1, &event, &broker), "max_bytes");
     CHECK_REFUSES(eb_message_new(1, &message, &broker), "max_bytes");
-    event.size = offsetof(eb_event_options, max_bytes);
-    message.size = offsetof(eb_message_options, max_bytes);
-    CHECK_EQ(eb_event_new(1, &event, &broker), EB_OK);
-    CHECK_EQ(eb_message_new(1, &message, &broker), EB_OK);
 }
 
 /* What the options allow. */
@@ -133,32 +122,35 @@ static void subscriptions(void) {
     CHECK_REFUSES(eb_pubsub_subscribe(broker, S("t"), S("n"), 1, NULL, NULL), "worker");
 }
 
-/* A wrong option is refused if the size includes it. Some of these values would be valid after an overflow. */
-static void rules_and_services(void) {
+static void check_rules(eb_event_rules rules, const char *argument) {
     const uint64_t broker = broker_with_topic(1, 1);
-    uint64_t out;
-    eb_event_rules rules = {.size = sizeof rules, .max_backoff_ms = INT64_MAX, .hand_over_ms = INT64_MIN};
-    CHECK_REFUSES(eb_event_join_with(broker, S("t"), S("g"), S("m"), &rules, &out), "max_backoff");
-    rules.size = offsetof(eb_event_rules, max_backoff_ms);
-    CHECK_EQ(eb_event_join_with(broker, S("t"), S("g"), S("m"), &rules, &out), EB_OK);
-    rules = (eb_event_rules){.size = sizeof rules, .hand_over_ms = WIDE * 1000000 + 1};
-    CHECK_REFUSES(eb_event_join_with(broker, S("t"), S("g"), S("n"), &rules, &out), "hand_over");
-    rules = (eb_event_rules){.size = sizeof rules, .jitter = 2};
-    CHECK_REFUSES(eb_event_join_with(broker, S("t"), S("g"), S("n"), &rules, &out), "jitter");
+    rules.size = rules.size == 0 ? (int64_t)sizeof rules : rules.size;
+    CHECK_REFUSES(eb_event_join_with(broker, S("t"), S("g"), S("m"), &rules, &(uint64_t){0}), argument);
+}
 
-    eb_event_service_options options = {.size = sizeof options, .jitter = -2};
-    CHECK_REFUSES(eb_event_service(broker, S("t"), S("g"), &options, &out), "jitter");
-    options = (eb_event_service_options){.size = sizeof options, .prefetch = WIDE + 1};
-    CHECK_REFUSES(eb_event_service(broker, S("t"), S("g"), &options, &out), "prefetch");
-    options.size = offsetof(eb_event_service_options, prefetch);
-    CHECK(eb_event_service(broker, S("t"), S("g"), &options, &out) > 0);
-    options.handler_timeout_ms = WIDE * 1000000 + 1;
-    CHECK_REFUSES(eb_event_service(broker, S("t"), S("g"), &options, &out), "handler_timeout");
-    options.max_backoff_ms = -1;
-    options.size = offsetof(eb_event_service_options, jitter);
-    CHECK_REFUSES(eb_event_service(broker, S("t"), S("g"), &options, &out), "max_backoff");
-    options.size = offsetof(eb_event_service_options, max_backoff_ms);
-    CHECK(eb_event_service(broker, S("t"), S("g"), &options, &out) > 0);
+static void check_service(eb_event_service_options options, const char *argument) {
+    const uint64_t broker = broker_with_topic(1, 1);
+    options.size = options.size == 0 ? (int64_t)sizeof options : options.size;
+    CHECK_REFUSES(eb_event_service(broker, S("t"), S("g"), &options, &(uint64_t){0}), argument);
+}
+
+/* Some of these values would be valid after an overflow. */
+static void rules_and_services(void) {
+    check_rules((eb_event_rules){.size = sizeof(eb_event_rules) - 8}, "rules");
+    check_rules((eb_event_rules){.max_backoff_ms = INT64_MAX}, "max_backoff");
+    check_rules((eb_event_rules){.hand_over_ms = WIDE * 1000000 + 1}, "hand_over");
+    check_rules((eb_event_rules){.jitter = 2}, "jitter");
+
+    check_service((eb_event_service_options){.size = sizeof(eb_event_service_options) - 8}, "options");
+    check_service((eb_event_service_options){.flags = 2 * EB_EVENT_FORGET_LATE}, "flags");
+    check_service((eb_event_service_options){.workers = EB_OFF}, "workers");
+    check_service((eb_event_service_options){.max_attempts = EB_OFF - 1}, "max_attempts");
+    check_service((eb_event_service_options){.backoff_ms = EB_OFF - 1}, "backoff");
+    check_service((eb_event_service_options){.max_backoff_ms = EB_OFF - 1}, "max_backoff");
+    check_service((eb_event_service_options){.jitter = EB_OFF - 1}, "jitter");
+    check_service((eb_event_service_options){.prefetch = WIDE + 1}, "prefetch");
+    check_service((eb_event_service_options){.handler_timeout_ms = WIDE * 1000000 + 1}, "handler_timeout");
+    check_service((eb_event_service_options){.retry_for_ms = INT64_MAX}, "retry_for");
 }
 
 static char url[32]; /* of a port that refuses connections */
@@ -178,9 +170,7 @@ static void set_url(void) {
 static void check_connect(eb_connect_options options, const char *argument) {
     uint64_t broker;
     options.size = options.size == 0 ? (int64_t)sizeof options : options.size;
-    CHECK_REFUSES(eb_event_connect(URL, S("n"), 1, &options, &broker), argument);
     CHECK_REFUSES(eb_message_connect(URL, S("n"), 1, &options, &broker), argument);
-    CHECK_REFUSES(eb_event_connect_existing(URL, S("n"), &options, NULL, &broker), argument);
     CHECK_REFUSES(eb_message_connect_existing(URL, S("n"), &options, NULL, &broker), argument);
 }
 
@@ -188,7 +178,7 @@ static void check_connect(eb_connect_options options, const char *argument) {
 static void connections(void) {
     set_url();
     check_connect((eb_connect_options){.size = 7}, "options");
-    check_connect((eb_connect_options){.size = 16, .max_payload = -1, .binary = 2}, "max_payload");
+    check_connect((eb_connect_options){.max_payload = -1}, "max_payload");
     check_connect((eb_connect_options){.binary = 2}, "binary");
     check_connect((eb_connect_options){.timeout = INT64_MIN}, "timeout");
     check_connect((eb_connect_options){.lease = 1999}, "lease");
@@ -196,18 +186,11 @@ static void connections(void) {
     check_connect((eb_connect_options){.credentials = "x", .credentials_len = INT64_MAX}, "credentials");
     check_connect((eb_connect_options){.ca = "x", .ca_len = -1}, "ca");
 
-    eb_log log = {.level = EB_LOG_ERROR};
-    check_connect((eb_connect_options){.log = (eb_log *)((uintptr_t)&log + 1)}, "log");
-    check_connect((eb_connect_options){.size = offsetof(eb_connect_options, log), .binary = 2, .log = &log}, "binary");
-    CHECK_EQ(log.level, EB_LOG_ERROR); /* an older program has other data in its place */
-    check_connect((eb_connect_options){.ca = "x", .ca_len = -1, .log = &log}, "ca");
-    CHECK_EQ(log.level, EB_LOG_NONE);
-
     uint64_t broker;
-    CHECK_EQ(eb_event_connect_existing(URL, S("n"), NULL, NULL, &broker), EB_UNREACHABLE);
+    CHECK_EQ(eb_message_connect_existing(URL, S("n"), NULL, NULL, &broker), EB_UNREACHABLE);
     CHECK_EQ(eb_last_cause(), EB_CAUSE_NO_SERVER);
-    eb_event_options sizeless = {0};
-    CHECK_REFUSES(eb_event_connect_existing(URL, S("n"), NULL, &sizeless, &broker), "adopted");
+    eb_message_options sizeless = {0};
+    CHECK_REFUSES(eb_message_connect_existing(URL, S("n"), NULL, &sizeless, &broker), "adopted");
     CHECK_EQ(eb_last_cause(), EB_CAUSE_UNKNOWN);
 }
 

@@ -29,14 +29,14 @@ static uint64_t ready(void) {
 static void watch_sender(void) {
     const uint64_t broker = broker_with_topic(1, 1);
     uint64_t sender;
-    int64_t offset;
+    eb_event_receipt receipt;
     CHECK_EQ(eb_event_publish(broker, S("t"), 0, S("x")), 0);
-    CHECK_EQ(eb_event_sender(broker, S("t"), 0, S("y"), "", 0, &sender), EB_OK);
+    CHECK_EQ(eb_event_start_send(broker, S("t"), S("y"), NULL, -1, &sender), EB_OK);
     CHECK_EQ(eb_event_poller_watch(poller, sender), EB_OK);
     CHECK_EQ(eb_event_poller_take(poller, &sender, 1), 0);
     CHECK_EQ(eb_event_delete_topic(broker, S("t")), 1);
     CHECK(ready() == sender);
-    CHECK_EQ(eb_event_sender_stop(sender, &offset), EB_INVALID_ARGUMENT);
+    CHECK_EQ(eb_event_sender_stop(sender, &receipt, 1), EB_INVALID_ARGUMENT);
     CHECK_EQ(eb_event_close(broker), EB_OK);
 }
 

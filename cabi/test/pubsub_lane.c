@@ -52,8 +52,7 @@ static void wait_for_offset(uint64_t broker, const char *name, int64_t name_len,
 }
 
 /* The handle of a closed pub-sub broker remains while a delivery is not settled. */
-static void log_ends_with_the_broker(void) {
-    eb_log log;
+static void settling_after_the_close(void) {
     struct delivery d;
     uint64_t worker = 0;
     const uint64_t broker = pubsub_broker_with_topic(EB_PUBSUB_LANES, 1);
@@ -61,7 +60,6 @@ static void log_ends_with_the_broker(void) {
     CHECK_EQ(eb_pubsub_publish(broker, S("t"), S("x")), 0);
     CHECK_EQ(eb_pubsub_wait(worker, 60000, &d, sizeof d), 1);
     CHECK_EQ(eb_pubsub_close(broker, 0), EB_OK); /* in a handler, it does not wait */
-    CHECK_EQ(eb_next_log(broker, 0, &log), -1);
     CHECK_EQ(eb_pubsub_settle(d.header.token, EB_PUBSUB_CONFIRMED, NULL, 0), 1);
     CHECK_EQ(eb_pubsub_end(worker), EB_OK);
 }
@@ -85,6 +83,6 @@ int main(void) {
     CHECK_EQ(pthread_join(billing.thread, NULL), 0);
     CHECK_EQ(billing.confirmed, MESSAGES);
     CHECK_EQ(email.confirmed, MESSAGES);
-    log_ends_with_the_broker();
+    settling_after_the_close();
     return 0;
 }

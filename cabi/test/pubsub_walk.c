@@ -58,8 +58,10 @@ static void a_handler_is_not_called(void) {
     const uint64_t walk = walk_over_group(broker);
     const uint64_t token = take(walk, 0);
     CHECK_EQ(eb_pubsub_unsubscribe(broker, S("t"), S("a")), 1);
-    CHECK_EQ(eb_pubsub_settle_with_log(token, EB_PUBSUB_NOT_CALLED, NULL, 0, &log), 1);
-    CHECK_EQ(log.level, EB_LOG_NONE);
+    CHECK_EQ(eb_next_log(0, &log), 0);
+    CHECK_EQ(eb_pubsub_settle(token, EB_PUBSUB_NOT_CALLED, NULL, 0), 1);
+    CHECK_EQ(eb_next_log(0, &log), 0); /* no attempt has failed */
+    CHECK_EQ(eb_next_log(0, NULL), -1);
 
     CHECK_EQ(eb_pubsub_next(walk, &d, sizeof d), 1);
     CHECK(d.header.cookie == 2 && d.header.offset == 0 && d.header.attempt == 1);

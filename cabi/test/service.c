@@ -83,7 +83,7 @@ static void test_a_batch_outlasts_slices_and_small_buffers(void) {
 static void test_wrong_calls_change_nothing(void) {
     const uint64_t broker = broker_with_topic(4, 1);
     const uint64_t service = busy_service(broker);
-    const eb_event_service_options options = {.size = sizeof options, .flags = 256};
+    const eb_event_service_options options = {.size = sizeof options, .flags = INT64_MIN};
     uint64_t out = 0;
     CHECK_REFUSES(eb_event_service(broker, S("t"), S("g"), &options, &out), "flags");
     CHECK_REFUSES(eb_event_create_group(broker, S("t"), S("h"), 3), "order");
@@ -97,6 +97,7 @@ static void test_wrong_calls_change_nothing(void) {
     CHECK_REFUSES(eb_event_service_supervise(service, 0, &record.header.delivery, NULL), "service");
     CHECK_REFUSES(eb_event_service_wait(service, 0, 7, 0, 0, 0, NULL), "until");
     CHECK_REFUSES(eb_event_service_waiter(service, 0, EB_EVENT_UNTIL_STOPPED, -2, 0, 0, &out), "timeout");
+    CHECK_REFUSES(eb_event_service_wait(service, 0, EB_EVENT_UNTIL_STOPPED, 0, service, -1, NULL), "caller_delivery");
     CHECK_EQ(eb_event_service_running(service), 1);
     CHECK_EQ(eb_event_service_settle(service, 1, EB_EVENT_ACK, 0, NULL, 0, NULL), 1);
     CHECK_EQ(eb_event_service_close(service), EB_OK);
@@ -162,6 +163,41 @@ static void test_jitter(int64_t jitter, const char *backoff) {
     const uint64_t service = busy_service_with(broker, &options);
     CHECK_EQ(eb_event_service_fail(service, EB_EVENT_IN_HANDLER, 1, NULL, 0, &entry), EB_EVENT_COUNTED_FIRST);
     CHECK(strstr(entry.text, backoff) != NULL);
+    CHECK_EQ(eb_event_service_close(service), EB_OK);
+    CHECK_EQ(eb_event_close(broker), EB_OK);
+}
+
+/* With the defaults, the record would wait for a back-off after each attempt. */
+static void test_options_that_are_off(void) {
+    const eb_event_service_options options = {.size = sizeof options,
+                                              .max_attempts = EB_OFF,
+                                              .backoff_ms = EB_OFF,
+                                              .max_backoff_ms = EB_OFF,
+                                              .handler_timeout_ms = EB_OFF,
+                                              .prefetch = EB_OFF,
+                                              .retry_for_ms = EB_OFF};
+    const uint64_t broker = broker_with_topic(4, 1);
+    const uint64_t service = busy_service_with(broker, &options);
+    for (int64_t attempt = 1; attempt <= 20; attempt++) {
+        CHECK_EQ(record.header.attempt, attempt);
+        CHECK(eb_event_service_fail(service, EB_EVENT_IN_HANDLER, attempt, S("no"), &entry) >= EB_EVENT_COUNTED);
+        CHECK_EQ(next(service, attempt, 0), EB_EVENT_RECORD);
+    }
+    CHECK_EQ(eb_event_service_close(service), EB_OK);
+    CHECK_EQ(eb_event_close(broker), EB_OK);
+}
+
+/* The back-off is longer than the hour for which a record is retried by default. */
+static void test_a_long_backoff(int64_t max_attempts, const char *result) {
+    const eb_event_service_options options = {
+        .size = sizeof options, .max_attempts = max_attempts, .backoff_ms = 86400000};
+    const uint64_t broker = broker_with_topic(4, 1);
+    const uint64_t service = busy_service_with(broker, &options);
+    CHECK_EQ(eb_event_service_fail(service, EB_EVENT_IN_HANDLER, 1, S("no"), &entry), EB_EVENT_COUNTED_FIRST);
+    CHECK_EQ(eb_event_retry_now(broker, S("t"), S("g")), 1);
+    CHECK_EQ(next(service, 1, -1), EB_EVENT_RECORD);
+    CHECK_EQ(eb_event_service_fail(service, EB_EVENT_IN_HANDLER, 2, S("again"), &entry), EB_EVENT_COUNTED);
+    check(strstr(entry.text, result) != NULL, entry.text, __FILE__, __LINE__);
     CHECK_EQ(eb_event_service_close(service), EB_OK);
     CHECK_EQ(eb_event_close(broker), EB_OK);
 }
@@ -290,6 +326,10 @@ int main(int count, char **arguments) {
     test_jitter(0, " backoff=691ms ");
     test_jitter(EB_ON, " backoff=691ms ");
     test_jitter(EB_OFF, " backoff=1s ");
+    test_options_that_are_off();
+    test_a_long_backoff(0, " then=\"dead letter\" ");
+    test_a_long_backoff(EB_OFF, " then=retry ");
+    test_a_long_backoff(EB_EVENT_NO_LIMIT, " then=retry ");
     test_a_reason();
     test_a_supervisor_gets_the_overdue_delivery();
     test_a_time_limit_without_a_supervisor();

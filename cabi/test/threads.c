@@ -152,17 +152,18 @@ static void close_with_many_topics(void) {
     }
 }
 
-/* When all threads close the broker at once, its log gets exactly one warning about unhandled records. */
+/* When all threads close the broker at once, the log gets exactly one warning about unhandled records. */
 static void check_warning_of_close(int64_t (*close)(uint64_t), uint64_t handle) {
     struct worker workers[THREADS];
     eb_log log;
     for (int i = 0; i < THREADS; i++)
         workers[i] = (struct worker){.close = close, .handle = handle};
-    CHECK_EQ(eb_next_log(handle, 0, &log), 0);
+    CHECK_EQ(eb_next_log(0, &log), 0);
     run(close_at_once, workers);
-    CHECK_EQ(eb_next_log(handle, 0, &log), 1);
+    CHECK_EQ(eb_next_log(0, &log), 1);
     CHECK(strstr(log.text, "records were not handled: ") == log.text);
-    CHECK_EQ(eb_next_log(handle, 0, &log), -1);
+    CHECK_EQ(eb_next_log(0, &log), 0);
+    CHECK_EQ(eb_next_log(0, NULL), -1);
 }
 
 static void close_with_unhandled_records(void) {

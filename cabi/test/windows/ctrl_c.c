@@ -27,7 +27,7 @@ static HANDLE start(const wchar_t *role, DWORD flags) {
 /* The role "holder": has the lock of the file most of the time. */
 static void be_holder(void) {
     int32_t partitions[2];
-    for (const uint64_t broker = open_with((eb_file_options){0});;) {
+    for (const uint64_t broker = open_with((eb_at_options){0});;) {
         CHECK(eb_event_join(broker, S("t"), S("g"), S("holder"), partitions, 2) >= 0);
         CHECK_EQ(eb_event_leave(broker, S("t"), S("g"), S("holder")), 1);
     }
@@ -119,8 +119,8 @@ static void end_a_run(void) {
 
 /* The role "waiter". */
 static void be_waiter(void) {
-    uint64_t impatient = open_with((eb_file_options){.timeout = BRIEF});
-    const uint64_t patient = open_with((eb_file_options){.timeout = 2 * HANG_LIMIT_MS});
+    uint64_t impatient = open_with((eb_at_options){.timeout = BRIEF});
+    const uint64_t patient = open_with((eb_at_options){.timeout = 2 * HANG_LIMIT_MS});
     const HANDLE holder = start(L"holder", DETACHED_PROCESS);
     stop_with_lock(holder, impatient);
 

@@ -12,7 +12,7 @@ enum { DEPTH = 50, ROOM = 2000 };
 /* Publishes to the file, and expects the offset. */
 static void publish(const char *path, int64_t offset) {
     uint64_t broker = 0;
-    CHECK_EQ(eb_event_open(path, (int64_t)strlen(path), NULL, NULL, &broker), EB_OK);
+    CHECK_EQ(eb_event_at(path, (int64_t)strlen(path), NULL, NULL, &broker), EB_OK);
     CHECK_EQ(eb_event_create(broker, S("t"), 1), offset == 0);
     CHECK_EQ(eb_event_publish(broker, S("t"), 0, S("x")), offset);
     CHECK_EQ(eb_event_close(broker), EB_OK);
