@@ -49,6 +49,6 @@ func TestDelete_DestroysNoMoreThanWasAgreed(t *testing.T) {
 		}
 	}
 	f := newFixture(t, 1)
-	r := typed(t, "y\n", func() { ok(t, "create", f.home, "orders", "new") }, "delete", f.home, "orders", "--whole-topic")
+	r := typed(t, "y\n", func() { ok(t, f.on("create", "new")...) }, f.on("delete", "--whole-topic")...)
 	assert.Contains(t, r.err, "nothing was deleted")
 }

@@ -15,7 +15,7 @@ var (
 	errPeriod   = errors.New("looks like a period; give one time, or put UTC before an offset, as in UTC-5")
 )
 
-// layouts returns the ways to write a day, a time of day or both, for a text in lower case. Seconds may have a fraction.
+// layouts returns the ways to write a day, a time of day or both, in lower case. Seconds may have a fraction.
 var layouts = sync.OnceValue(func() []string {
 	all := []string{
 		"2006-1-2t15:04:05", "2006-1-2t15:04", // RFC 3339
@@ -68,7 +68,7 @@ func onCalendar(text string, now time.Time) (time.Time, error) {
 		return time.Time{}, ErrInstant
 	}
 	w.zone = string(zoneAtEnd.ExpandString(nil, "$zone$offset", text, match))
-	// A minus without a blank before it may also mean "until". After a date of ISO 8601 and a time, that standard decides.
+	// A minus without a blank before it may also mean "until". After a date of ISO 8601, that standard decides.
 	switch hasMinus := strings.HasPrefix(w.zone, "-"); {
 	case hasMinus && !w.hasClock():
 		return time.Time{}, ErrInstant
