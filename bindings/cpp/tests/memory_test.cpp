@@ -112,7 +112,7 @@ TEST(Memory, FailedNextGivesRecordsBack) {
 TEST(Memory, FailedSendHasNoEffect) {
     EventBroker broker(1);
     broker.create("t", 1);
-    const eventbroker::SendOptions options{std::string(900, 'k'), {17, {"a", "b"}}};
+    const eventbroker::SendOptions options{std::string(100, 'k'), {17, {"a", "b"}}};
     EXPECT_GE(failures_until_success([&] { broker.send("t", "x", options); }), 1);
     eventbroker::Consumer consumer = broker.topic("t").join("g", "m");
     eventbroker::Taken taken;
@@ -241,8 +241,8 @@ TEST(Memory, TooLargeArgumentsAreRefusedWithoutACopy) {
     EXPECT_TRUE(refuses("messages", [&] { (void)broker.publish_many("t", many); }));
     EXPECT_TRUE(refuses("positions", [&] { broker.ack_many("t", "g", "m", positions); }));
     EXPECT_TRUE(refuses("settlements", [&] { consumer.next(settlements, 0); }));
-    EXPECT_TRUE(refuses("attributes", [&] { broker.send("t", "", long_key); }));
-    EXPECT_TRUE(refuses("attributes", [&] { broker.send("t", "", many_headers); }));
+    EXPECT_TRUE(refuses("key", [&] { broker.send("t", "", long_key); }));
+    EXPECT_TRUE(refuses("headers", [&] { broker.send("t", "", many_headers); }));
     largest = SIZE_MAX;
 }
 
