@@ -26,10 +26,7 @@ var callLanguages = []struct {
 		{`^\w+(\.(?:from_)?handle)$`, "EventBroker$1"},
 	}},
 	{"Go", goCalls, []form{
-		{`\.Append`, "."},
-		{`Within$`, ""},
 		{handleCall, "event.Broker."},
-		{`^event\.Broker\.Start`, "Topic.Start"}, // only the form Within exists without a handle
 	}},
 	{"C++", cppCalls, []form{
 		{handleCall, "Broker."},
@@ -41,7 +38,6 @@ var callLanguages = []struct {
 		{`^\w+(\.(?:handle|fromHandle))$`, "EventBroker$1"},
 	}},
 	{"C", cCalls, []form{
-		{`_(?:within|with_log)$`, ""},
 		{`^eb_event_(?:topic|consumer)_`, "eb_event_"},
 	}},
 }
@@ -57,7 +53,7 @@ func TestCalls_AreAllListed(t *testing.T) {
 			declared := language.declared(t)
 			for _, call := range listed {
 				if !slices.Contains(declared, call) {
-					t.Errorf("%s lists %s, which does not exist or is deprecated", callsPage, call)
+					t.Errorf("%s lists %s, which does not exist", callsPage, call)
 				}
 			}
 			for _, call := range declared {

@@ -88,8 +88,8 @@ func pythonCalls(t *testing.T) []string {
 
 var (
 	goFunction = regexp.MustCompile(`(?m)((?:^//.*\n)*)^func (?:\(\w+ \*?(\w+)\) )?([A-Z]\w*)(.*)`)
-	goHidden   = regexp.MustCompile(`Deprecated:|^// \w+ is for (the bindings|packages?) `)
-	goOpener   = regexp.MustCompile(`\*(event|message)\.Broker, (err )?error\)`)
+	goHidden   = regexp.MustCompile(`^// \w+ is for packages? `)
+	goOpener   = regexp.MustCompile(`\*message\.Broker, (err )?error\)`)
 )
 
 func goCalls(t *testing.T) []string {
@@ -112,12 +112,10 @@ func goCalls(t *testing.T) []string {
 			}
 		}
 	}
-	// The other functions of these packages do the work of the commands.
-	for _, folder := range []string{"file", "cluster/natscluster"} {
-		for _, found := range goFunction.FindAllStringSubmatch(sources(t, "broker/"+folder+"/*.go"), -1) {
-			if found[2] == "" && goOpener.MatchString(found[4]) {
-				calls = append(calls, path.Base(folder)+"."+found[3])
-			}
+	// The other functions of this package are parts of At, or do the work of the commands.
+	for _, found := range goFunction.FindAllStringSubmatch(sources(t, "broker/cluster/natscluster/*.go"), -1) {
+		if found[2] == "" && goOpener.MatchString(found[4]) {
+			calls = append(calls, "natscluster."+found[3])
 		}
 	}
 	return calls
@@ -170,6 +168,5 @@ func javaCalls(t *testing.T) []string {
 }
 
 func cCalls(t *testing.T) []string {
-	current, _, _ := strings.Cut(read(t, "cabi/eventbroker.h"), "\n/* Deprecated:")
-	return matches(regexp.MustCompile(`(?m)^\w[\w ]* \*?(eb_\w+)\(`), current)
+	return matches(regexp.MustCompile(`(?m)^\w[\w ]* \*?(eb_\w+)\(`), read(t, "cabi/eventbroker.h"))
 }
