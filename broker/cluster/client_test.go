@@ -77,7 +77,7 @@ func TestEveryCallHappensOnce(t *testing.T) {
 					r := must(private.Next(t.Context(), c, event.Taken{}, nil, 1,
 						&private.NextOptions{Timeout: time.Hour})).Records[0]
 					assert.True(t, must(c.Ack(r.Partition, r.Offset)))
-					got.Store(event.Position{Partition: r.Partition, Offset: r.Offset}, r.Payload)
+					got.Store(event.Receipt{Partition: r.Partition, Offset: r.Offset}, r.Payload)
 				}
 			})
 		}
@@ -388,6 +388,8 @@ func TestLease_ASuccessorKeepsTheName(t *testing.T) {
 		old := must(paused.Serve("t", "g", handler, event.ServeOptions{Member: "m"}))
 		c.cut.Store(true)
 		old.Stop(context.Background()) // the connection goes on trying the leave
+		time.Sleep(2 * defaultLease)
+		require.Empty(t, group(b).Members)
 		join(b, "m")
 		require.NoError(t, w.reload())
 		c.cut.Store(false)

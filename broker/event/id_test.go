@@ -213,7 +213,7 @@ func TestID_ABatchOfDuplicatesNeedsNoRoom(t *testing.T) {
 	l := newLine(t, newBroker(t, 1), "t", 1, 0)
 	batch := l.startIDs("a")
 	must(l.Send(t.Context(), "", SendOptions{ID: "a", Delay: time.Hour}))
-	requirePublished(t, batch, Receipt{Offset: Delayed})
+	requirePublished(t, batch, Receipt{Offset: Delayed, Duplicate: true})
 }
 
 // EX-40
@@ -228,7 +228,7 @@ func TestID_ADuplicateFreesTheRoomThatItHasReserved(t *testing.T) {
 		batch := l.startIDs("a", "b")
 		require.True(t, waits(batch), name)
 		use(l)
-		requirePublished(t, batch, Receipt{Partition: 1}, Receipt{Offset: 1})
+		requirePublished(t, batch, Receipt{Partition: 1, Duplicate: true}, Receipt{Offset: 1})
 	}
 }
 

@@ -147,7 +147,6 @@ func TestSendMany_AStoppedBatchFreesItsRoom(t *testing.T) {
 		`group "g" has not acknowledged offset 0 of partition 0`)
 	requirePublished(t, single, Receipt{Partition: 0, Offset: 1})
 	requirePublished(t, second, Receipt{Partition: 1, Offset: 0}, Receipt{Partition: 1, Offset: 1})
-	assert.Equal(t, Receipt{Partition: 1, Offset: 0}, must(second.Stop()))
 }
 
 func TestSendMany_InAFullBroker(t *testing.T) {

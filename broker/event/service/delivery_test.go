@@ -15,23 +15,23 @@ import (
 // A record is settled once, and the first settlement counts.
 func TestSettle_OnlyTheFirstCounts(t *testing.T) {
 	withRig(t, Options{Workers: 3}, func(t *testing.T, r rig) {
-		inFlight := func(number int64) bool {
+		isKept := func(number int64) bool {
 			is, _ := r.Settle(number, Keep, 0, "")
 			return is
 		}
 		first := r.begin()
-		assert.True(t, inFlight(1))
+		assert.True(t, isKept(1))
 		r.m.during("next", func() { assert.Equal(t, settledBefore, r.settler.settle(t.Context(), first, Fail, 0, "")) })
 		r.Next(1, 1, Forever, 0)
 
 		r.begin()
 		r.Settle(2, Release, 0, "")
 		r.m.fails("keep", answer(late))
-		assert.False(t, inFlight(2))
+		assert.True(t, isKept(2), "not revoked, because it is settled")
 		assert.True(t, r.TryAck(2))
 
 		r.begin()
-		assert.False(t, inFlight(3))
+		assert.False(t, isKept(3))
 		r.Next(3, 3, Forever, 0)
 		assert.Equal(t, []string{"ack 1", "release 2"}, r.m.takeSettled())
 	})

@@ -14,9 +14,24 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
+// A quietMember has nothing to say about its group, and panics in all other calls.
+type quietMember struct{ Member }
+
+func (quietMember) Order() string                              { return "" }
+func (quietMember) IsPaused(context.Context) bool              { return false }
+func (quietMember) Rejected() []int64                          { return nil }
+func (quietMember) SetOverdue(context.Context, []Record) error { return nil }
+func (quietMember) WaitingSends(context.Context) (int, error)  { return 0, nil }
+func (quietMember) JoinWarning(context.Context) *notice.Entry  { return nil }
+func (quietMember) OtherGroups(context.Context) string         { return "" }
+func (quietMember) HasUnlogged() bool                          { return false }
+func (quietMember) Runnable(time.Duration) ([]Record, []int64) { return nil, nil }
+func (quietMember) SetStopping(context.Context) error          { return nil }
+func (quietMember) Contact() (time.Time, error)                { return time.Time{}, nil }
+
 // A listMember hands out the records that a test adds, and lists the settlements that have taken effect.
 type listMember struct {
-	Member
+	quietMember
 	records chan Record
 
 	mu      sync.Mutex
@@ -41,18 +56,6 @@ func (m *listMember) Paused(context.Context, int, int64) (time.Duration, error) 
 func (m *listMember) WaitIdle(ctx context.Context) error { return ctx.Err() }
 
 func (m *listMember) WaitIdleUnless(context.Context, Holdups) (bool, error) { return false, m.fail }
-
-func (m *listMember) Order() string                              { return "" }
-func (m *listMember) IsPaused(context.Context) bool              { return false }
-func (m *listMember) Rejected() []int64                          { return nil }
-func (m *listMember) SetOverdue(context.Context, []Record) error { return nil }
-func (m *listMember) WaitingSends(context.Context) (int, error)  { return 0, nil }
-func (m *listMember) JoinWarning(context.Context) *notice.Entry  { return nil }
-func (m *listMember) OtherGroups(context.Context) string         { return "" }
-func (m *listMember) HasUnlogged() bool                          { return false }
-func (m *listMember) Runnable(time.Duration) ([]Record, []int64) { return nil, nil }
-func (m *listMember) SetStopping(context.Context) error          { return nil }
-func (m *listMember) Contact() (time.Time, error)                { return time.Time{}, nil }
 
 func (m *listMember) Wait(ctx context.Context) error {
 	<-ctx.Done()

@@ -18,7 +18,7 @@ const fakeRoundTrip = 10 * time.Millisecond
 
 // A distantMember has records until its supply is used up, and each of its calls takes fakeRoundTrip.
 type distantMember struct {
-	Member
+	quietMember
 	interruptions atomic.Uint64
 	delay         time.Duration // between an answer of Fetch and its arrival
 	disk          *Unsynced     // the error of Fetch, unless it is nil

@@ -199,8 +199,8 @@ func (m *scriptMember) WaitIdle(ctx context.Context) error {
 	return cause(ctx)
 }
 
-func (m *scriptMember) WaitIdleUnless(ctx context.Context, _ Holdups) (bool, error) {
-	return m.call("delayed") != nil, m.WaitIdle(ctx)
+func (m *scriptMember) WaitIdleUnless(ctx context.Context, unless Holdups) (bool, error) {
+	return unless.Delayed && m.call("delayed") != nil, m.WaitIdle(ctx)
 }
 
 func (m *scriptMember) SetOverdue(_ context.Context, records []Record) error {

@@ -18,7 +18,7 @@ import (
 // A slowMember needs a second for each call, as a cluster might, and always has a record. Cases check
 // the rules with real brokers, where these moments are too short to meet.
 type slowMember struct {
-	Member
+	quietMember
 	done       chan string // the calls that have taken effect
 	leaveFails error
 	delivery   int64

@@ -32,6 +32,9 @@ func Methods(system string, broker any) map[string]any {
 			found[op.Name] = method.Interface()
 		}
 	}
+	if system == "event" {
+		addEventForms(found, reflect.ValueOf(broker))
+	}
 	return found
 }
 
