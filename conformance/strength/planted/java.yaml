@@ -287,8 +287,8 @@ bindings/java/src/main/java/io/github/eventbroker/Member.java:
   - {what: a handler's record has group for topic, at: 'read(«member.topic», in', to: member.group}
   - {what: a batch has group for topic, at: 'read(«member.topic», count', to: member.group}
   - {what: batches size is one more, at: '«Check.range("size", size, 1, Abi.EVENT_MAX_BATCH)»', to: 'Math.min(«» + 1, Abi.EVENT_MAX_BATCH)'}
-  - {what: batches drop wait, at: '«Check.millis("wait", wait)»', to: «» * 0}
-  - {what: batches wait is too short, at: '«Check.millis("wait", wait)»', to: «» / 1000, test: TimeoutTest#taking}
+  - {what: batches drop wait, at: '«Check.optionMillis("wait", wait)»', to: «» * 0}
+  - {what: batches wait is too short, at: '«Check.optionMillis("wait", wait)»', to: «» / 1000, test: TimeoutTest#taking}
   - {what: serve_batches has another default size, at: 'new Batching(«64»', to: '63', test: ServeBatchesTest#aBatchHas64RecordsByDefault}
   - {what: serve_batches takes prefetch, at: 'if («batching != null»)', to: 'false', test: ServeBatchesTest#aRefusedOptionAddsNoGroup}
   - {what: batch is reversed, at: '«ConsumerRecord.read(member.topic, count, c)»', to: «».reversed()}

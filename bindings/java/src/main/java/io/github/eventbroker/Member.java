@@ -137,7 +137,7 @@ final class Member {
         static final Batching DEFAULT = new Batching(64, 0);
 
         static Batching of(int size, Duration wait) {
-            return new Batching(Check.range("size", size, 1, Abi.EVENT_MAX_BATCH), Check.millis("wait", wait));
+            return new Batching(Check.range("size", size, 1, Abi.EVENT_MAX_BATCH), Check.optionMillis("wait", wait));
         }
     }
 

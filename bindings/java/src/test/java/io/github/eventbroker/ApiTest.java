@@ -343,6 +343,7 @@ class ApiTest {
         assertRefuses("max_backoff: .* less than 1 ms", () -> options.maxBackoff(tiny));
         assertRefuses("handler_timeout: .* less than 1 ms", () -> options.handlerTimeout(tiny));
         assertRefuses("retry_for: .* less than 1 ms", () -> options.retryFor(tiny));
+        assertRefuses("wait: .* less than 1 ms", () -> options.batches(2, tiny));
         assertRefuses("backoff: .* less than 1 ms", () -> rules.backoff(tiny));
         assertRefuses("max_backoff: .* less than 1 ms", () -> rules.maxBackoff(tiny));
         assertRefuses("hand_over: .* less than 1 ms", () -> rules.handOver(tiny));
