@@ -35,9 +35,9 @@ bindings/java/src/main/java/io/github/eventbroker/Check.java:
   - {what: a duration is rounded down, at: '«Math.ceilDiv(duration.toNanos(), 1_000_000)»', to: duration.toMillis(), test: ApiTest#aDelayIsRoundedUp}
 bindings/java/src/main/java/io/github/eventbroker/Handle.java:
   - {what: close is not noticed by the handle, at: 'if («isClosed()»)', to: 'false', test: ApiTest#everyMethodRefusesNullAndThenClose}
-  - {what: a broker drops log, at: '«LogThread.addUser(user);»', to: ';'}
-  - {what: a failed opening keeps the thread of the log, after: 'LogThread.flush();', at: '«LogThread.removeUser(user);»', to: ';', test: LogThreadTest#theThreadEndsWithTheLastBroker}
+  - {what: a failed opening keeps the thread of the log, after: 'LogThread.flush();', at: 'removeUser(«user»)', to: new Object(), test: LogThreadTest#theThreadEndsWithTheLastBroker}
 bindings/java/src/main/java/io/github/eventbroker/LogThread.java:
+  - {what: a broker drops log, at: '«!USERS.isEmpty()»', to: 'false'}
   - {what: close does not wait for the log, at: 'c.writeLog(0, 0)) == «0»', to: '-9', test: LogThreadTest#closeInMemoryWaitsForTheLastEntry}
 bindings/java/src/main/java/io/github/eventbroker/Log.java:
   - {what: log has errors as warnings, at: '? «Level.ERROR» :', to: Level.WARNING, test: WorkerTest#entriesHaveTheirExceptionAndLevel}
@@ -269,12 +269,12 @@ bindings/java/src/main/java/io/github/eventbroker/HandlerResult.java:
   - {what: serve acks a handler that returns false, at: 'when «!b»', to: 'b && !b', test: HandlerResultTest#aFailureFailsTheAttemptOfAService}
   - {what: serve acks the -1 of publish, at: 'Long n when n == «-1»', to: '-9', test: HandlerResultTest#aFailureFailsTheAttemptOfAService}
   - {what: serve acks a stream, at: '«IS_UNFINISHED.get(part.getClass())»', to: 'part == this', test: HandlerResultTest#aFailureFailsTheAttemptOfAService}
-  - {what: serve does not wait for futures, at: '«parts.awaitFutures();»', to: ';', test: HandlerResultTest#aFailureFailsTheAttemptOfAService}
+  - {what: serve does not wait for futures, at: '«parts».awaitFutures()', to: new HandlerResult(), test: HandlerResultTest#aFailureFailsTheAttemptOfAService}
   - {what: serve waits for no future after a failure, at: '«(future = futures.poll()) != null»', to: 'failure == null && «»', test: HandlerResultTest#aFailureDoesNotEndTheWait}
-  - {what: an interrupt cancels no future, at: '«future.cancel(true)»', to: future.isDone(), test: HandlerResultTest#anInterruptCancelsTheFutureOfALoopAndCostsNoAttempt}
+  - {what: an interrupt cancels no future, at: '«future».cancel(true)', to: new java.util.concurrent.CompletableFuture<Object>(), test: HandlerResultTest#anInterruptCancelsTheFutureOfALoopAndCostsNoAttempt}
   - {what: an interrupt acks the record of a loop, at: 'forEach(«HeldRecord::release»)', to: 'HeldRecord::attempt', test: HandlerResultTest#anInterruptCancelsTheFutureOfALoopAndCostsNoAttempt}
   - {what: a settled record fails by its result, at: '«records.stream().anyMatch(HeldRecord::awaitsResult)»', to: 'true', test: HandlerResultTest#aSettledRecordHasNoFailureByItsResult}
-  - {what: one settled record excuses a batch, at: 'records.stream().«anyMatch»', to: allMatch, test: HandlerResultTest#aFailureOfABatchFailsItsUnsettledRecords}
+  - {what: one settled record excuses a batch, at: '«records.stream().anyMatch(HeldRecord::awaitsResult)»', to: 'records.stream().allMatch(HeldRecord::awaitsResult)', test: HandlerResultTest#aFailureOfABatchFailsItsUnsettledRecords}
 bindings/java/src/main/java/io/github/eventbroker/JoinRules.java:
   - {what: join_with from at has order partition by default, at: '«EventBroker.Order.OMITTED»', to: '1'}
 bindings/java/src/main/java/io/github/eventbroker/Records.java:
@@ -352,7 +352,7 @@ bindings/java/src/main/java/io/github/eventbroker/PubSub.java:
   - {what: pubsub seek offset has 32 bits, at: 'c.pubsubSeek(topic, name, «offset»)', to: (int) offset}
   - {what: pubsub dead_letters drops error, at: 'attempts, «texts.text(headers.int32())»', to: «».repeat(0)}
   - {what: pubsub backup writes another file, at: '«Check.path("path", path)»', to: «» + "2", test: PubSubTest#aFileKeepsTheState}
-  - {what: pubsub close drops log, at: '«c.pubsubClose(0)»', to: 'c.nextLog(0, 0); c.pubsubClose(0)'}
+  - {what: pubsub close drops log, at: 'c.pubsubClose(«0»)', to: 'c.nextLog(0, 0) * 0'}
 bindings/java/src/main/java/io/github/eventbroker/Subscriptions.java:
   - {what: subscribe drops filter, at: '«options.filter»', to: 'null'}
   - {what: filter counts as confirmed in drain, at: '«Abi.PUBSUB_FILTERED»', to: Abi.PUBSUB_CONFIRMED}
