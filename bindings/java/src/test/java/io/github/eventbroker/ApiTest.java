@@ -281,9 +281,10 @@ class ApiTest {
     /** The cases always set the time, too. */
     @Test
     void aSingleAttributeIsSent() {
-        broker.send("t", "a", new SendOptions().partition(0).key("k"));
-        broker.send("t", "b", new SendOptions().partition(0).header("h", "1"));
-        try (var records = broker.consume("t", "g")) {
+        broker.create("one", 1);
+        broker.send("one", "a", new SendOptions().key("k"));
+        broker.send("one", "b", new SendOptions().header("h", "1"));
+        try (var records = broker.consume("one", "g")) {
             var loop = records.iterator();
             assertEquals("k", loop.next().attributes().key());
             assertEquals("1", loop.next().attributes().header("h"));

@@ -10,12 +10,14 @@ import java.lang.ref.Reference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +36,12 @@ class LogThreadTest {
         broker.join("t", "g", "m");
         assertThrows(DamagedException.class, () -> broker.poll("t", "g", "m", 1));
         return broker;
+    }
+
+    /** A thread that waits in the library is RUNNABLE, so only its stack shows the wait. */
+    private static boolean waitsForTheLog(Thread thread) {
+        var methods = Stream.of(thread.getStackTrace()).map(StackTraceElement::getMethodName);
+        return methods.toList().containsAll(List.of("flush", "offCarrier", "writeLog"));
     }
 
     @Test
@@ -87,8 +95,8 @@ class LogThreadTest {
             broker.create("t", 1);
             broker.failures("t", "held");
             hasEntry.acquire();
-            Thread closer = Thread.ofVirtual().start(broker::close); // it parks only if an entry is not logged
-            Threads.eventually(() -> closer.getState() == Thread.State.WAITING || !closer.isAlive());
+            Thread closer = Thread.ofPlatform().start(broker::close);
+            Threads.eventually(() -> waitsForTheLog(closer) || !closer.isAlive());
             boolean waits = closer.isAlive();
             mayLog.release();
             closer.join();
