@@ -45,4 +45,3 @@ func TestProfile_ThatLeavesNothingIsRefused(t *testing.T) {
 		assert.Contains(t, stderr, message)
 	}
 }
-
