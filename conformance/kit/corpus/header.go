@@ -63,7 +63,7 @@ func (r *reader) names(n *yaml.Node, what string) []string {
 	return list
 }
 
-// ofServices lists the features that a case with services may name, although none of its calls shows that it needs them.
+// ofServices lists the features that a case with services may name, although its calls do not show the need.
 var ofServices = []string{surface.CloseWarning, surface.WorkerLog}
 
 // deriveNeeds adds the features that the case uses, so the file need not name them. The file may not name others,

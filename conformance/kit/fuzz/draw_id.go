@@ -89,7 +89,8 @@ func publishedIDs(t *model.EventTopic) []string {
 	return ids
 }
 
-// sendsRedeliveredID reports whether the call sends an id that a dead letter keeps, because it is offered again (EX-36).
+// sendsRedeliveredID reports whether the call sends an id that a dead letter keeps, because it is offered
+// again (EX-36).
 func sendsRedeliveredID(m model.System, call corpus.Call) bool {
 	if call.Op != "send" && call.Op != "send_many" {
 		return false
