@@ -66,9 +66,6 @@ inline bool has_address(const json &arguments) { return arguments.size() > 1 && 
 /// Returns that option. Only in memory can it be empty, because the adapters of files and clusters fill it in.
 inline json address(const json &options) { return options.at("at") == "" ? "memory:" : options["at"]; }
 
-/// Reports whether the options of send, or a record of send_many, have a field that only ids need.
-inline bool uses_ids(const json &fields) { return fields.contains("id") || fields.contains("latest"); }
-
 /// Returns the result of send. Only a duplicate has the field "duplicate".
 inline json sent(std::int64_t partition, std::int64_t offset, bool duplicate = false) {
     json result = {{"partition", partition}, {"offset", offset}};
