@@ -11,46 +11,15 @@ const pythonResultsHead = "# " + resultsNote + `
 """The results that can grow, and the readers of their frames."""
 
 # ruff: noqa: D205, D415, RUF100 - a comment is one paragraph, however long
-# ruff: noqa: B006, B008, RUF012 - the default of a later field is what an empty frame has
-# ruff: noqa: PYI034 - get_type_hints cannot find Self in Python 3.10
-from functools import cached_property
+# ruff: noqa: RUF012 - the default of a later field is what an empty frame has
 from typing import Any
 
 from .consumer_record import ConsumerRecord
-from .growing import GrowingTuple, Result
+from .old_pickles import PickledAsTuple
 from .payload import Generic, NamedTuple, Payload
+from .result import Result
 from .result_reader import ResultReader
 from .rules import Order
-`
-
-// pythonGrowingTuple is a released named tuple with later fields. Its properties follow.
-const pythonGrowingTuple = `
-
-class _%[1]s(NamedTuple%[2]s):
-%[3]s
-
-class %[1]s(GrowingTuple, _%[1]s%[4]s):
-%[5]s
-    def __new__(
-        cls,
-%[6]s        *,
-%[7]s    ) -> "%[1]s%[4]s":
-        """Make a result, for example for a test."""
-        items = (
-%[8]s        )
-        self = tuple.__new__(cls, items)
-        vars(self).update(
-%[9]s        )
-        return self
-`
-
-const pythonPropertiesNote = "It is a named tuple. Its properties are no items of the tuple, so unpacking, == and " +
-	"_asdict leave them out. repr shows those that differ from their defaults."
-
-const pythonProperty = `
-    @cached_property
-    def %[1]s(self) -> %[2]s:
-%[3]s        return %[4]s
 `
 
 const pythonReader = `
@@ -124,39 +93,19 @@ func (m *pythonModule) writeClass(r result) {
 	if slices.ContainsFunc(r.fields, func(f field) bool { return f.kind == timeKind || f.kind == durationKind }) {
 		doc += " Times are like time.time(), and durations are seconds."
 	}
-	items, later := r.split()
-	switch {
-	case !slices.Contains(pythonTuples, r.name):
-		doc = docstring("    ", doc, "", "It is immutable and no tuple, so a later version may add attributes.")
-		fmt.Fprintf(m, "\n\nclass %s(Result%s):\n%s\n%s", name, generic, doc, m.attributes(r, r.fields))
-	case later == nil:
-		doc = docstring("    ", doc, "", "It is a named tuple.")
-		fmt.Fprintf(m, "\n\nclass %s(NamedTuple%s):\n%s\n%s", name, generic, doc, m.attributes(r, r.fields))
-	default:
-		doc = docstring("    ", doc, "", pythonPropertiesNote)
-		m.writeGrowingTuple(r, doc, items, later)
+	base, note := "Result", "It is immutable and no tuple, so a later version may add attributes."
+	if slices.Contains(pythonTuples, r.name) {
+		if slices.ContainsFunc(r.fields, func(f field) bool { return f.later }) { // a tuple cannot grow
+			base = "PickledAsTuple, Result"
+		} else {
+			base, note = "NamedTuple", "It is a named tuple."
+		}
 	}
+	fmt.Fprintf(m, "\n\nclass %s(%s%s):\n%s\n%s", name, base, generic, docstring("    ", doc, "", note), m.attributes(r))
 }
 
-func (m *pythonModule) writeGrowingTuple(r result, doc string, items, later []field) {
-	// lines fills the format with the name, the type and the default of each field.
-	lines := func(fields []field, format string) string {
-		return eachField(fields, "", func(f field) string {
-			return fmt.Sprintf(format+",\n", pythonName(r, f), m.spell(r, f).typeName, m.spell(r, f).zero)
-		})
-	}
-	fmt.Fprintf(m, pythonGrowingTuple, publicName(r.name), m.forPayload(r.name, ", Generic[Payload]"),
-		m.attributes(r, items), m.forPayload(r.name, "[Payload]"), doc,
-		lines(items, "        %[1]s: %[2]s"), lines(later, "        %[1]s: %[2]s = %[3]s"),
-		lines(items, "            %[1]s"), lines(later, "            %[1]s=%[1]s"))
-	for _, f := range later {
-		doc := docstring("        ", m.comment(r, f)...)
-		fmt.Fprintf(m, pythonProperty, pythonName(r, f), m.spell(r, f).typeName, doc, m.spell(r, f).zero)
-	}
-}
-
-func (m *pythonModule) attributes(r result, fields []field) string {
-	return eachField(fields, "", func(f field) string {
+func (m *pythonModule) attributes(r result) string {
+	return eachField(r.fields, "", func(f field) string {
 		line := "    " + pythonName(r, f) + ": " + m.spell(r, f).typeName
 		if f.later {
 			line += " = " + m.spell(r, f).zero

@@ -62,8 +62,9 @@ static int is_name(const Text *text, const char *name) {
 int get_arguments(const Call *call, int count, const char *const *names, PyObject **values) {
     if (call->count > count)
         return 0;
-    for (int i = 0; i < count; i++)
-        values[i] = i < call->count ? call->args[i] : NULL;
+    memset(values, 0, (size_t)count * sizeof *values);
+    for (int i = 0; i < call->count; i++)
+        values[i] = call->args[i];
     Py_ssize_t named = call->keywords == NULL ? 0 : PyTuple_Size(call->keywords);
     for (Py_ssize_t k = 0; k < named; k++) {
         Text keyword;

@@ -1,7 +1,7 @@
 /*
  * pubsub.c - functions for a PubSub without a file, and the loop that calls its handlers.
  *
- * They are not methods of a base class, because a released program may derive a class from PubSub and another C type.
+ * They are not methods of a base class, so that a class can derive from both PubSub and another C type.
  */
 #include "accel.h"
 

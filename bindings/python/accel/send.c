@@ -7,52 +7,35 @@ static const char *const option_names[] = {"key",   "headers",    "time", "parti
 enum { JSON = OPTIONS }; /* stands for the payload, so it is no option of a record */
 
 typedef struct {
-    Text topic;    /* without data if a Topic sends the record */
-    Records frame; /* without data if the record has no id; that saves a copy of the payload */
+    Text topic; /* without data if a Topic sends the record */
     Record record;
 } Send;
 
-#define RECORD(r) (r)->partition, STRING((r)->payload), (r)->attributes.data, (int64_t)(r)->attributes.size
-#define FRAME(send) (send)->frame.data, (int64_t)(send)->frame.size
+#define RECORD(send) STRING((send)->record.payload), (send)->record.has_options ? &(send)->record.options : NULL
 
-/* Reads the topic, unless it is NULL, the payload, and the options. After success, free the frame. */
+/* Reads the topic, unless it is NULL, the payload, and the options. After success, call free_send. */
 static int get_send(PyObject *self, PyObject *topic, PyObject *payload, PyObject *const *given, Send *send) {
-    const Record *record = &send->record;
     send->topic.data = NULL;
-    send->frame = (Records){.has_options = 1};
-    return (topic == NULL || get_text(topic, &send->topic)) && (given[TIMEOUT] == NULL || is_timeout(given[TIMEOUT])) &&
-           get_record(self, payload, given, &send->record) &&
-           ((record->id.size == 0 && !record->latest) || add_record(&send->frame, self, record));
+    if ((topic != NULL && !get_text(topic, &send->topic)) || (given[TIMEOUT] != NULL && !is_timeout(given[TIMEOUT])) ||
+        !get_record(self, payload, given, &send->record))
+        return 0;
+    for (int64_t i = count_texts(&send->record); i > 0; i--)
+        Py_INCREF(send->record.texts[i - 1]);
+    return 1;
 }
 
 static void free_send(Send *send) {
-    if (send->frame.data != NULL)
-        PyMem_Free(send->frame.data);
+    for (int64_t i = count_texts(&send->record); i > 0; i--)
+        Py_DECREF(send->record.texts[i - 1]);
 }
 
-static int64_t send_frame(uint64_t handle, const Send *send, eb_event_receipt *receipt) {
-    if (send->topic.data == NULL)
-        return library.eb_event_topic_send_record(handle, FRAME(send), 0, receipt);
-    return library.eb_event_send_record(handle, STRING(send->topic), FRAME(send), 0, receipt);
-}
-
-static int64_t send_plain(uint64_t handle, const Send *send, eb_event_receipt *receipt) {
-    const Record *record = &send->record;
-    int64_t *offset = &receipt->offset;
-    receipt->duplicate = 0;
-    receipt->partition =
-        send->topic.data == NULL
-            ? library.eb_event_topic_send_later(handle, RECORD(record), record->delay, record->not_before, 0, offset)
-            : library.eb_event_send_later(handle, STRING(send->topic), RECORD(record), record->delay,
-                                          record->not_before, 0, offset);
-    return receipt->partition;
-}
-
-/* Sends the record if there is room. The result is negative if it is a status of failure. */
+/* Sends the record if there is room. */
 static int64_t send_now(uint64_t handle, const Send *send, eb_event_receipt *receipt) {
     int64_t status;
-    UNLOCKED_IF(!(handle & EB_NO_WAIT) || send->record.payload.size > LARGE_COPY,
-                status = send->frame.data ? send_frame(handle, send, receipt) : send_plain(handle, send, receipt));
+    UNLOCKED_IF(!(handle & EB_NO_WAIT) || get_size(&send->record) > LARGE_COPY,
+                status = send->topic.data == NULL
+                             ? library.eb_event_topic_send(handle, RECORD(send), 0, receipt)
+                             : library.eb_event_send(handle, STRING(send->topic), RECORD(send), 0, receipt));
     return status;
 }
 
@@ -63,14 +46,8 @@ PyObject *make_position(PyObject *self, const eb_event_receipt *receipt) {
 
 /* Returns whether a record that has found no room waits for it here. Python sends the others again. */
 static int waits_here(PyObject *self, const Send *send, PyObject *timeout) {
-    return send->topic.data != NULL && !(HANDLE(self) & EB_CONNECTED) && send->record.delay == 0 &&
-           send->record.not_before == 0 && timeout != NULL && (timeout == Py_None || PyObject_IsTrue(timeout));
-}
-
-static int64_t start_sender(uint64_t handle, const Send *send, uint64_t *sender) {
-    if (send->frame.data != NULL)
-        return library.eb_event_sender_record(handle, STRING(send->topic), FRAME(send), -1, sender);
-    return library.eb_event_sender(handle, STRING(send->topic), RECORD(&send->record), sender);
+    return send->topic.data != NULL && !(HANDLE(self) & EB_CONNECTED) && timeout != NULL &&
+           (timeout == Py_None || PyObject_IsTrue(timeout));
 }
 
 /* Puts the record into the queue, lets Python wait, and takes it out again however the wait ends. */
@@ -78,10 +55,11 @@ static PyObject *wait_for_room(PyObject *self, const Send *send, PyObject *timeo
     uint64_t sender;
     eb_event_receipt receipt;
     int64_t status;
-    UNLOCKED_IF(send->record.payload.size > LARGE_COPY, status = start_sender(HANDLE(self), send, &sender));
+    UNLOCKED_IF(get_size(&send->record) > LARGE_COPY,
+                status = library.eb_event_start_send(HANDLE(self), STRING(send->topic), RECORD(send), -1, &sender));
     if (status == EB_OK) {
         PyObject *waited = PyObject_CallMethod(self, "_wait_for_room", "KO", (unsigned long long)sender, timeout);
-        status = library.eb_event_sender_stop_receipts(sender, &receipt, 1);
+        status = library.eb_event_sender_stop(sender, &receipt, 1);
         if (waited == NULL)
             return NULL;
         Py_DECREF(waited);

@@ -82,7 +82,8 @@ Windows:
 gevent and eventlet:
     Async handlers, and the lanes and pools of PubSub, do not work, because they need real threads.
     A call to a file or a cluster blocks all greenlets. PubSub.close does not wait for a handler in
-    another greenlet.
+    another greenlet. Warnings of a file or a cluster, and of calls such as create, go to standard
+    error instead of the logger.
 
 Free-threaded Python:
     It installs the same wheel and uses ctypes, and the GIL stays off. If a daemon thread creates
@@ -92,8 +93,9 @@ Free-threaded Python:
 Subinterpreters:
     If they share the GIL, they can use everything. When one ends, its brokers are closed. Close a
     PubSub with lanes or a pool before that, because the process crashes if a handler still runs one
-    second later. Python 3.10 and 3.11 cannot end a subinterpreter that has threads. Some
-    warnings of brokers without a file go to the main interpreter's logger, or to standard error.
+    second later. Python 3.10 and 3.11 cannot end a subinterpreter that has threads. Warnings of a
+    file or a cluster, and of calls such as create, go to the main interpreter's logger, or to
+    standard error.
 
     With their own GIL, they use ctypes and need Python 3.13. Lanes and pools raise RuntimeError.
 """
@@ -152,7 +154,6 @@ __all__ = [
     "HeldRecord",
     "InUseError",
     "InternalError",
-    "Letter",
     "Message",
     "MessageBroker",
     "PartitionDescription",
@@ -213,6 +214,10 @@ def _set_modules(names: dict[str, object]) -> None:
 
 def _import(name: str) -> object:
     """Import assign or _classes at their first use, so that importing the package is fast."""
+    if name == "Letter":  # only pickle asks for it
+        from ._values.old_pickles import Letter  # noqa: PLC0415
+
+        return Letter
     if name not in (*__all__, *_FUNCTIONS, "Payload"):
         raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
     with _loading:

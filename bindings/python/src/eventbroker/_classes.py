@@ -1,7 +1,6 @@
 """The classes and functions of the package. The first use of one imports this module."""
 
 from . import _exit  # noqa: F401 - importing _exit registers it
-from ._event.deprecated import Letter
 from ._event.event_broker import EventBroker
 from ._event.producer_record import ProducerRecord
 from ._event.topic import Consumer, Topic
@@ -63,7 +62,6 @@ __all__ = [
     "GroupRecordStatus",
     "GroupStatus",
     "HeldRecord",
-    "Letter",
     "Message",
     "MessageBroker",
     "PartitionDescription",

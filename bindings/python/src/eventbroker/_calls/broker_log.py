@@ -1,60 +1,49 @@
-"""Logs the entries that no call returns, for example warnings about a file, and about closing.
+"""The thread that logs the entries which no call returns, for example warnings about a file.
 
-Each file has a thread for that. All other brokers share one, which stays until the exit, because
-a thread costs much more than a broker in memory.
+The library has one queue of them for the process. If no thread takes them, it writes them to
+standard error.
 """
 
 from __future__ import annotations
 
 import sys
 import threading
-import time
 from contextlib import suppress
 from ctypes import PYFUNCTYPE, byref, c_void_p, pythonapi
 from functools import partial
 from operator import methodcaller
 from queue import Empty, SimpleQueue
-from typing import TYPE_CHECKING, TypeVar
 
 from eventbroker._native import abi, log
-from eventbroker._native.constants import FILE, PROCESS_LOG
+from eventbroker._native.constants import FORKED
 from eventbroker._native.greenlets import find_greenlet_package
 from eventbroker._native.structs import Log
 from eventbroker._native.system import system
 
 from .thread import Thread
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-_T = TypeVar("_T")
+from .wait import slices
 
 _THREAD_TIMEOUT = 5.0  # s: how long a call waits for the thread, which may need the caller's lock
 
-_threads: dict[int, Thread] = {}  # by the handle of their broker, until it is closed
-# The keys of the threads that run. After Ctrl-C in Thread.is_alive, that would be False for ever.
-_running: set[int] = set()
-_starting = threading.RLock()  # guards the start of the shared thread
-_shared_entry = Log()  # has a level while the shared thread has an entry to log
+# The thread while it runs. After Ctrl-C in Thread.is_alive, that would be False for ever.
+_running: list[threading.Thread] = []
+_starting = threading.RLock()
 
 
-def start(broker: int) -> None:
-    """Make sure that a thread logs for the broker.
-
-    The thread sleeps in the library. Without it, the library writes to standard error.
-    """
-    if sys.is_finalizing() or find_greenlet_package():
+def start() -> None:
+    """Make sure that the thread runs, if it can. Call it before a broker is opened."""
+    if _running or sys.is_finalizing() or find_greenlet_package():
         return
-    if broker & FILE:
-        # Before the thread starts, as in get_logger. But the logger must not exist yet, because
-        # logging.config would disable it, and so hide the failures of services, too.
-        import logging  # noqa: F401, PLC0415
-
-        _start_thread(broker, Log())
+    # This call also loads the library, which must not happen on a thread with blocked signals.
+    if abi.write_log(None, 0) == FORKED:
         return
-    with _starting:
-        if _find_thread(PROCESS_LOG) is None and _is_main_interpreter():
-            _start_thread(PROCESS_LOG, _shared_entry)
+    with _starting, suppress(RuntimeError):  # the system or the interpreter refuses the thread
+        if not _running and _is_main_interpreter():
+            is_hidden: SimpleQueue[None] = SimpleQueue()
+            thread = Thread(target=_run, args=[is_hidden], name="eventbroker-log", daemon=True)
+            system.call_without_signals(thread.start)  # the program may block them, for sigwait
+            with suppress(Empty):
+                is_hidden.get(timeout=_THREAD_TIMEOUT)
 
 
 def _is_main_interpreter() -> bool:
@@ -68,92 +57,56 @@ def _is_main_interpreter() -> bool:
     return bool(current == main)
 
 
-def _start_thread(source: int, entry: Log) -> None:
-    with suppress(RuntimeError):  # the system or the interpreter refuses the thread
-        is_hidden: SimpleQueue[None] = SimpleQueue()
-        arguments = (source, entry, is_hidden)
-        thread = Thread(target=_run, args=arguments, name="eventbroker-log", daemon=True)
-        _threads[source] = thread
-        system.call_without_signals(thread.start)  # the program may block them later, for sigwait
-        with suppress(Empty):
-            is_hidden.get(timeout=_THREAD_TIMEOUT)
-
-
-def _find_thread(source: int) -> Thread | None:
-    """Return the thread that logs for a broker or for the process, if it is running."""
-    return _threads.get(source) if source in _running else None
-
-
-def close(
-    function: Callable[[int], _T], broker: int, warn: Callable[[int, bytes], object] = log.write
-) -> _T:
-    """Return function(broker), which closes the broker, after its last entries are logged."""
-    if _find_thread(broker) is None:
-        flush()  # first, because these entries are older
-        _forward(broker, warn)  # from this call on, the library keeps the entries
-    result = function(broker)
-    _join(broker)
-    _forward(broker, warn)
-    return result
-
-
 def flush() -> None:
-    """Return when the entries for the shared thread are logged."""
-    thread = _find_thread(PROCESS_LOG)
-    if thread is None or thread.ident == threading.get_ident():
-        return
-    _forward(PROCESS_LOG)
-    deadline = time.monotonic() + _THREAD_TIMEOUT
-    while _shared_entry.level and PROCESS_LOG in _running and time.monotonic() < deadline:
-        time.sleep(0.001)
+    """Return when the entries so far are logged."""
+    if _running and abi.write_log(None, 0) == 0:
+        for wait in slices(_THREAD_TIMEOUT):
+            if abi.write_log(None, wait) != 0:
+                return
+
+
+def report_unhandled(broker: int) -> None:
+    """Log the warning that closing the broker would give, if the thread cannot do so."""
+    if broker and not _running:  # 0 would mean all brokers
+        entry = Log()
+        abi.report_unhandled(broker, byref(entry))
+        if entry.level:
+            log.write(entry.level, entry.text)
 
 
 def end() -> None:
-    """End the shared thread, because the interpreter exits."""
-    if _find_thread(PROCESS_LOG) is not None:
-        _forward(PROCESS_LOG)
-        abi.next_log(PROCESS_LOG, 0, None)
-        _join(PROCESS_LOG)
+    """End the thread, because the interpreter exits."""
+    for thread in _running[:]:
+        flush()
+        abi.next_log(0, None)
+        if thread.ident != threading.get_ident():
+            thread.join(_THREAD_TIMEOUT)
 
 
-def _join(source: int) -> None:
-    thread = _threads.get(source)
-    if thread and thread.is_alive() and thread.ident != threading.get_ident():
-        thread.join(_THREAD_TIMEOUT)
-    _threads.pop(source, None)
-
-
-def _run(source: int, entry: Log, is_hidden: SimpleQueue[None]) -> None:
-    """Log the entries of a broker or of the process until none will follow.
+def _run(is_hidden: SimpleQueue[None]) -> None:
+    """Log the entries until the queue is ended.
 
     While the thread sleeps, threading does not list it, like the library's own threads. Otherwise a
-    program that joins all threads before it closes the file, or counts them, would wait for ever.
+    program that joins all threads before it closes the broker, or counts them, would wait for ever.
     """
     listed = getattr(threading, "_active", {})  # threading has no public way
     thread = threading.current_thread()
-    _running.add(source)
-    _forward(source)  # from this call on, the library keeps the entries
+    entry = Log()
+    _running.append(thread)
+    status = abi.next_log(0, byref(entry))  # from this call on, the library keeps the entries
     steps = (
         partial(listed.pop, thread.ident, None),
         partial(is_hidden.put, None),
-        partial(abi.next_log, source, -1, byref(entry)),
+        partial(abi.next_log, -1, byref(entry)),
         partial(listed.update, {thread.ident: thread}),  # logging and the thread's end look it up
     )
-    while True:
+    while status >= 0:
+        if status == 1:
+            log.write(entry.level, entry.text)
         # No Python code runs between the steps. Otherwise a debugger or a profiler could ask for
         # the current thread, and threading would list a dummy that cannot be joined.
         _, _, status, _ = map(methodcaller("__call__"), steps)
-        if status != 1:
-            _running.discard(source)
-            return
-        log.write(entry.level, entry.text)
-
-
-def _forward(source: int, warn: Callable[[int, bytes], object] = log.write) -> None:
-    """Log the entries that wait."""
-    entry = Log()
-    while abi.next_log(source, 0, byref(entry)) == 1:
-        warn(entry.level, entry.text)
+    _running.remove(thread)
 
 
 system.after_fork(_running.clear)

@@ -8,7 +8,13 @@ from typing import TYPE_CHECKING, Any, TypeAlias, TypedDict, TypeVar
 
 from eventbroker._native import structs
 from eventbroker._native.constants import CONNECTED
-from eventbroker._values.argument import Duration, encode_path, to_milliseconds, value_error
+from eventbroker._values.argument import (
+    Duration,
+    check_bool,
+    encode_path,
+    to_milliseconds,
+    value_error,
+)
 from eventbroker._values.file import Sync, encode_number, encode_switch, encode_sync
 
 if TYPE_CHECKING:
@@ -28,6 +34,7 @@ class AtOptions(TypedDict, total=False):
     capacity: int | None
     max_payload: int | None
     max_bytes: int | None
+    create: bool
     sync: Sync
     timeout: Duration
     lease: Duration
@@ -56,6 +63,7 @@ def open_path_like(at: Callable[[], _Broker]) -> _Broker:
 
 def encode_at_options(
     kept: tuple[int | None, int | None, bool | None, int | None],
+    create: bool,
     sync: Sync,
     timeout: Duration,
     lease: Duration,
@@ -72,6 +80,7 @@ def encode_at_options(
         sync=encode_sync(sync),
         timeout=to_milliseconds("timeout", timeout),
         lease=to_milliseconds("lease", lease, 2, 3600),
+        no_create=not check_bool("create", create),
     )
     numbers = {"capacity": capacity, "timeout": options.timeout, "lease": options.lease}
     for name, number in numbers.items():

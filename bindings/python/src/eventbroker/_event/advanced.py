@@ -26,6 +26,7 @@ from eventbroker._native.structs import EventRules
 from eventbroker._values.argument import (
     Duration,
     Time,
+    check_bool,
     check_int,
     encode,
     encode_reason,
@@ -46,7 +47,7 @@ from eventbroker._values.partitions import to_partitions
 from eventbroker._values.payload import Payload
 from eventbroker._values.result_reader import ResultReader
 from eventbroker._values.results import read_history, read_pending_record
-from eventbroker._values.rules import OMITTED_DURATION, OMITTED_ORDER, encode_order, encode_rules
+from eventbroker._values.rules import check_max_attempts, encode_duration, encode_order
 from eventbroker._values.start import encode_start
 
 from .ordered_call import CallForId, EndDelays, OrderedCall, in_order
@@ -156,18 +157,6 @@ class AdvancedEventBroker(SpecifiedEventBroker[Payload]):
         """
         names = self._encode(topic)
         return call(abi.event_set_id_window, *names, round_up("window", window)) / 1000
-
-    def dead_letters(self, topic: str, group: str) -> list[ConsumerRecord[Payload]]:
-        """For operators: return the records that the group has rejected, in that order.
-
-        Returns:
-            Each record as Consumer.next returned it the last time. The list is empty if
-            the group does not exist.
-
-        Raises:
-            ValueError: the topic does not exist, or the group's name is malformed.
-        """
-        return self._call_for_list(abi.event_dead_letters, read_consumer_records, topic, group)
 
     def failures_after(
         self, topic: str, group: str, after: int = 0, max_records: int = 100
@@ -476,7 +465,7 @@ class AdvancedEventBroker(SpecifiedEventBroker[Payload]):
         return call_with_buffer(abi.event_delayed, arguments, read_delayed, name, self._binary)
 
     def create_group(
-        self, topic: str, group: str, order: Order = OMITTED_ORDER, *, start: Start | None = None
+        self, topic: str, group: str, order: Order | None = None, *, start: Start | None = None
     ) -> bool:
         """Low-level: create a consumer group with an order or a start. Otherwise create is enough.
 
@@ -516,10 +505,10 @@ class AdvancedEventBroker(SpecifiedEventBroker[Payload]):
         *,
         max_attempts: int = 0,
         backoff: Duration = 0,
-        max_backoff: Duration = OMITTED_DURATION,
+        max_backoff: Duration | None = None,
         jitter: bool = False,
-        hand_over: Duration = OMITTED_DURATION,
-        order: Order = OMITTED_ORDER,
+        hand_over: Duration | None = None,
+        order: Order | None = None,
     ) -> list[int]:
         """Low-level: join as a new member, with the rules that ConsumerRecord.fail follows.
 
@@ -532,11 +521,11 @@ class AdvancedEventBroker(SpecifiedEventBroker[Payload]):
             member: the name of the new member.
             max_attempts: see consume. A retry in the last attempt also makes a dead letter.
             backoff: see consume.
-            max_backoff: where the doubling ends. Omitting it or 0 means 10 seconds, or backoff if
+            max_backoff: where the doubling ends. None or 0 means 10 seconds, or backoff if
                 that is longer.
             jitter: whether each back-off is shortened by up to a half.
             hand_over: for how many seconds after its beginning a delivery may hold up a new owner,
-                up to 86,400. Omitting it or 0 means 300.
+                up to 86,400. None or 0 means 300.
             order: see create_group. By key, partitions have no owners, so the result is empty.
 
         Raises:
@@ -545,9 +534,15 @@ class AdvancedEventBroker(SpecifiedEventBroker[Payload]):
         """
         names = self._encode(topic, group, member)
         owned = c_uint64()
-        shared = encode_rules(max_attempts, backoff, max_backoff, jitter, order)
-        rules = EventRules(sizeof(EventRules), **shared)
-        rules.hand_over_ms = to_milliseconds("hand_over", hand_over)
+        rules = EventRules(
+            size=sizeof(EventRules),
+            max_attempts=check_max_attempts(max_attempts),
+            backoff_ms=to_milliseconds("backoff", backoff),
+            max_backoff_ms=encode_duration("max_backoff", max_backoff),
+            jitter=check_bool("jitter", jitter),
+            order=encode_order(order),
+            hand_over_ms=encode_duration("hand_over", hand_over),
+        )
         call(abi.event_join_with, *names, byref(rules), byref(owned))
         return to_partitions(owned.value)
 
@@ -666,7 +661,6 @@ class AdvancedEventBroker(SpecifiedEventBroker[Payload]):
     aend_delay = awaitable(end_delay, in_order(EndDelays))
     aend_delays = awaitable(end_delays, in_order(EndDelays))
     aset_id_window = awaitable(set_id_window)
-    adead_letters = awaitable(dead_letters)
     afailures_after = awaitable(failures_after)
     adiscard = awaitable(discard)
     aseek = awaitable(seek)

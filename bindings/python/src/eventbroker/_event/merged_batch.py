@@ -10,7 +10,9 @@ the batch [a, b, c]. The first task gets the first position, and the second task
 from __future__ import annotations
 
 from ctypes import byref, c_int64, c_uint64
+from functools import partial
 from math import ceil
+from struct import Struct
 from typing import TYPE_CHECKING, Any
 
 from eventbroker._calls.wait import call_and_wait
@@ -35,6 +37,8 @@ if TYPE_CHECKING:
 
 
 _new_tuple: Any = tuple.__new__
+_to_position = partial(_new_tuple, Position)
+_POSITION_LAYOUT = Struct("<qq8x")  # an eb_event_receipt without duplicate
 
 
 class MergedBatch:
@@ -42,16 +46,16 @@ class MergedBatch:
 
     def __init__(self, broker: int, topic: bytes, sends: Sequence[_Send]) -> None:
         """Publish nothing yet."""
-        frame = b"".join([send.encode_for_batch() for send in sends])
+        array = b"".join([send.encode_for_batch() for send in sends])
         self._broker = broker
-        self._sends = sends
+        self._sends = sends  # the array points into them
         self._count = sum(send.count for send in sends)
-        self._records = (topic, len(topic), frame, len(frame), self._count)
+        self._records = (topic, len(topic), array, self._count)
         self._receipts = (c_int64 * (3 * self._count))()
 
     def try_directly(self) -> bool:
         """Do the same as send for a handle with NO_WAIT. Return False if the call would wait."""
-        status = abi.event_send_records(self._broker, *self._records, 0, self._receipts)
+        status = abi.event_send_many(self._broker, *self._records, 0, self._receipts)
         if status == WOULD_WAIT:
             return False
         self._hand_out(status)
@@ -59,7 +63,7 @@ class MergedBatch:
 
     def send(self) -> None:
         """Publish all records, or raise an error."""
-        self._hand_out(abi.event_send_records(self._broker, *self._records, 0, self._receipts))
+        self._hand_out(abi.event_send_many(self._broker, *self._records, 0, self._receipts))
 
     def send_with_timeout(
         self, timeout: float | None, connection_timeout: float
@@ -72,11 +76,11 @@ class MergedBatch:
         began = monotonic()
         sender = c_uint64()
         milliseconds = -1 if timeout is None else ceil(1000 * timeout)
-        check(abi.event_sender_records(self._broker, *self._records, milliseconds, byref(sender)))
+        check(abi.event_start_send_many(self._broker, *self._records, milliseconds, byref(sender)))
         took = monotonic() - began
 
         def stop() -> None:
-            self._hand_out(abi.event_sender_stop_receipts(sender, self._receipts, self._count))
+            self._hand_out(abi.event_sender_stop(sender, self._receipts, self._count))
 
         def wait_and_stop() -> None:
             left = None if timeout is None else max(0, timeout - took)
@@ -89,16 +93,18 @@ class MergedBatch:
         return None
 
     def _hand_out(self, status: int) -> None:
-        positions = read_receipts(status, self._receipts)
+        positions = read_receipts(status, self._receipts, has_ids=True)
         start = 0
         for send in self._sends:
             send.set_positions(positions[start : start + send.count])
             start += send.count
 
 
-def read_receipts(status: int, receipts: Any) -> list[Position]:
+def read_receipts(status: int, receipts: Any, *, has_ids: bool) -> list[Position]:
     """Return the positions in an array of eb_event_receipt, or raise the error of the status."""
     check(status)
+    if not has_ids:  # then there is no duplicate, and no Python code need run for a record
+        return [*map(_to_position, _POSITION_LAYOUT.iter_unpack(receipts))]
     return [
         _new_tuple(Duplicate if duplicate else Position, (partition, offset))
         for partition, offset, duplicate in EVENT_RECEIPT_LAYOUT.iter_unpack(receipts)

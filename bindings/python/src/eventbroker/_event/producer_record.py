@@ -2,17 +2,17 @@
 
 from __future__ import annotations
 
-from functools import cached_property
 from operator import is_not
 from types import EllipsisType  # noqa: TC003 - for typing.get_type_hints
-from typing import TYPE_CHECKING, Any, TypeAlias
+from typing import TYPE_CHECKING, Any, NoReturn, TypeAlias
 
 from eventbroker._values.argument import Duration, Time, unwrap_duration, unwrap_time
 from eventbroker._values.json_payload import NO_PAYLOAD, read_json, write_json
+from eventbroker._values.old_pickles import load_producer_record
 from eventbroker._values.payload import Generic, NamedTuple, Payload
 from eventbroker._values.record import format_record
 
-from .send import Headers  # noqa: TC001 - for typing.get_type_hints
+from .encoded_record import Headers  # noqa: TC001 - for typing.get_type_hints
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from typing_extensions import Self
 
 _DEFAULTS = {"id": None, "delay": None, "not_before": None, "latest": False}
-NO_OPTIONS: tuple[Any, ...] = (None, None, None, False)
+_NO_OPTIONS: tuple[Any, ...] = (None, None, None, False)
 _new_tuple: Any = tuple.__new__
 
 
@@ -51,7 +51,7 @@ class ProducerRecord(_Fields[Payload]):
     '{"total":12}'
     """
 
-    _options = NO_OPTIONS  # in the order of _DEFAULTS; the accelerator reads them
+    _options = _NO_OPTIONS  # in the order of _DEFAULTS; the accelerator reads them
     _is_json = False  # whether the payload is a str from the argument json
 
     def __new__(
@@ -87,23 +87,22 @@ class ProducerRecord(_Fields[Payload]):
         """Return the value in the payload, or raise json.JSONDecodeError, which is a ValueError."""
         return read_json(self)
 
-    # Unlike a property, these give way to an attribute that a subclass sets.
-    @cached_property
+    @property
     def id(self) -> str | None:
         """The id, or None."""
         return self._options[0]  # type: ignore[no-any-return]
 
-    @cached_property
+    @property
     def delay(self) -> float | None:
         """After how many seconds to deliver the record, or None."""
         return self._options[1]  # type: ignore[no-any-return]
 
-    @cached_property
+    @property
     def not_before(self) -> float | None:
         """When to deliver the record, like time.time(), or None."""
         return self._options[2]  # type: ignore[no-any-return]
 
-    @cached_property
+    @property
     def latest(self) -> bool:
         """Whether the record replaces the delayed record with its id, and is never a duplicate."""
         return self._options[3]  # type: ignore[no-any-return]
@@ -130,31 +129,19 @@ class ProducerRecord(_Fields[Payload]):
         return changed
 
     __replace__ = _replace  # for copy.replace
-
-    def __setstate__(self, state: dict[str, Any]) -> None:
-        """Load a pickle. Up to 0.6.0, the options had replace, and then latest unless it was False.
-
-        replace becomes latest, which also sends the record if the earlier one is published.
-        """
-        self.__dict__.update(state)
-        if options := state.get("_options"):
-            self.__dict__["_options"] = (*options[:3], options[-1])
-            if state.get("latest") is False:  # cached, and perhaps outdated now
-                del self.__dict__["latest"]
+    __setstate__ = load_producer_record
 
     def __eq__(self, other: object) -> bool:
         equal = super().__eq__(other)
-        return self._options == getattr(other, "_options", NO_OPTIONS) if equal is True else equal
+        return self._options == getattr(other, "_options", _NO_OPTIONS) if equal is True else equal
 
     def __ne__(self, other: object) -> bool:
         return not self == other
 
     __hash__ = tuple.__hash__
 
-    def __setattr__(self, name: str, value: object) -> None:
-        if type(self) is ProducerRecord:  # a subclass may have attributes
-            raise AttributeError("a ProducerRecord cannot be changed")
-        super().__setattr__(name, value)
+    def __setattr__(self, name: str, value: object) -> NoReturn:
+        raise AttributeError(f"a {type(self).__name__} cannot be changed")
 
     def __repr__(self) -> str:
         options = "".join(f", {name}={value!r}" for name, value in self._get_options().items())

@@ -3,108 +3,98 @@
 from __future__ import annotations
 
 from ctypes import byref, c_int64
-from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, TypeAlias
 
 from eventbroker._native import abi
 from eventbroker._native.constants import EVENT_MAX_BATCH, EVENT_MAX_ID
 from eventbroker._native.ffi import check
-from eventbroker._native.structs import EVENT_POSITION_LAYOUT
 from eventbroker._values.argument import encode, take_items, type_error
 from eventbroker._values.position import Position
 
-from .frame import NO_OPTIONS_FRAME, PADDING, add_options, pack_head
-from .producer_record import NO_OPTIONS, ProducerRecord
-from .send import ANY_PARTITION, NO_ATTRIBUTES, encode_attributes, encode_partition, encode_payload
-from .send_id import encode_options
+from .encoded_record import encode_record, pack_records
+from .merged_batch import read_receipts
+from .producer_record import ProducerRecord
 from .sending import Sending
 
 if TYPE_CHECKING:
+    from .encoded_record import EncodedRecord
     from .producer_record import ProducerRecords
 
-_ATTRIBUTES_OVERHEAD = len(NO_ATTRIBUTES)  # bytes that do not count for max_payload
-_MAX_OPTIONS = len(NO_OPTIONS_FRAME) + EVENT_MAX_ID  # bytes
+EncodedBatch: TypeAlias = tuple[bytes, int, int, list[bytes], object]
+"""The array of eb_event_producer_record; its length; the length of all texts together; the ids; and
+whatever keeps alive the memory to which the array points."""
+
 _CONTAINERS = (tuple, dict, list)
-_to_position = partial(tuple.__new__, Position)
 
 
 class BatchSending(Sending[list[Position]]):
-    """A call of send_many without ids and delays."""
+    """A call with any number of records."""
 
     _returns_list = True
 
-    def __init__(self, broker: int, topic: str, frame: bytes, count: int) -> None:
-        """Publish nothing yet. frame and count are the result of encode_records."""
+    def __init__(self, broker: int, topic: str, batch: EncodedBatch) -> None:
+        """Publish nothing yet."""
         t = encode("topic", topic)
-        self.count = count
-        self.size = len(frame)
-        self._positions = (c_int64 * (2 * count))()
-        super().__init__(
-            (broker, t, len(t), frame, len(frame), count),
-            abi.event_sender_stop_many,
-            self._positions,
-            count,
-        )
+        self._array, self.count, self.size, ids, self._kept = batch
+        self._receipts = (c_int64 * (3 * self.count))()
+        super().__init__((broker, t, len(t), self._array, self.count), ids, self._receipts)
 
     def encode_for_batch(self) -> bytes:
-        return add_options(self._arguments[3])
+        return self._array
 
     def _try(self, broker: int) -> int:
-        return int(abi.event_send_many(broker, *self._arguments[1:], 0, self._positions))
+        return int(abi.event_send_many(broker, *self._arguments[1:], 0, self._receipts))
 
     def _enqueue(self, milliseconds: int) -> None:
-        check(abi.event_sender_many_within(*self._arguments, milliseconds, byref(self._sender)))
+        check(abi.event_start_send_many(*self._arguments, milliseconds, byref(self._sender)))
 
     def _result(self, status: int) -> list[Position]:
-        check(status)
-        return [*map(_to_position, EVENT_POSITION_LAYOUT.iter_unpack(self._positions))]
+        return read_receipts(status, self._receipts, has_ids=bool(self._ids))
 
 
-def encode_records(
-    records: ProducerRecords[Any], binary: bool, max_payload: int
-) -> tuple[bytes, int, bool]:
-    """Return a frame, the number of records in it, and whether any record has options.
-
-    With options, the frame is for eb_event_send_records, and otherwise for eb_event_send_many.
-    """
+def encode_records(records: ProducerRecords[Any], binary: bool, max_payload: int) -> EncodedBatch:
+    """Check and encode the records of send_many."""
     if isinstance(records, ProducerRecord):  # named tuples are iterable
         raise type_error("records", records, "a list or another iterable")
-    parts: list[bytes] = []  # four for each record
-    options: dict[int, bytes] = {}  # by the index of the record
-    count = 0
-    for count, record in enumerate(take_items("records", records, EVENT_MAX_BATCH)[:], 1):
+    encoded: list[EncodedRecord] = []
+    ids = []
+    total = 0
+    plain = bytes if binary else str
+    for item in take_items("records", records, EVENT_MAX_BATCH)[:]:
         try:
-            partition, payload, attributes, more = _encode_record(record, binary)
+            if type(item) is plain:  # the same as encode_record, in less time
+                data = encode("payload", item, binary)
+                record: EncodedRecord = (data, None, len(data), b"", b"", None)
+            else:
+                record = _encode_item(item, binary)
         except (TypeError, ValueError) as error:
-            raise _name_record(error, count - 1) from None
-        size = len(payload)
-        parts += (pack_head(partition, size), payload, PADDING[size % 8], attributes)
-        if more:
-            options[count - 1] = more
-            if len(more) > _MAX_OPTIONS:
+            raise _name_record(error, len(encoded)) from None
+        encoded.append(record)
+        _, _, size, record_id, _, _ = record
+        total += size
+        if record_id:
+            ids.append(record_id)
+            if len(record_id) > EVENT_MAX_ID:
                 break  # as below
-        if size + len(attributes) - _ATTRIBUTES_OVERHEAD > max_payload:
+        if size > max_payload:
             break  # the library will refuse it; do not copy the rest
-    for index in range(count if options else 0):
-        parts[4 * index + 3] += options.get(index, NO_OPTIONS_FRAME)
-    return b"".join(parts), count, bool(options)
+    return pack_records(encoded), len(encoded), total, ids, encoded
 
 
-def _encode_record(record: Any, binary: bool) -> tuple[int, bytes, bytes, bytes | None]:
-    if type(record) is (bytes if binary else str) or not issubclass(type(record), _CONTAINERS):
-        return ANY_PARTITION, encode("payload", record, binary), NO_ATTRIBUTES, None
-    if not issubclass(type(record), ProducerRecord):
+def _encode_item(item: Any, binary: bool) -> EncodedRecord:
+    if not issubclass(type(item), ProducerRecord):
+        if not issubclass(type(item), _CONTAINERS):
+            data = encode("payload", item, binary)
+            return data, None, len(data), b"", b"", None
         wanted = f"{'bytes' if binary else 'str'} or ProducerRecord"
-        hint = "" if isinstance(record, tuple) else "pass ProducerRecord(json=...)"
-        raise type_error("payload", record, wanted, hint)
-    payload, key, headers, at, partition = record
-    if binary and record._is_json:
+        hint = "" if isinstance(item, tuple) else "pass ProducerRecord(json=...)"
+        raise type_error("payload", item, wanted, hint)
+    payload, key, headers, at, partition = item
+    if binary and item._is_json:
         payload = payload.encode()
-    return (
-        encode_partition(partition),
-        encode_payload(payload, binary),
-        encode_attributes(binary, key, headers, at),
-        None if record._options is NO_OPTIONS else encode_options(*record._options),
+    record_id, delay, not_before, latest = item._options
+    return encode_record(
+        binary, payload, key, headers, at, partition, delay, not_before, record_id, latest
     )
 
 

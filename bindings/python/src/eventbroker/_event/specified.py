@@ -11,7 +11,7 @@ from eventbroker._calls.background_call import call, needs_executor, run
 from eventbroker._calls.broker import Broker, raise_closed
 from eventbroker._calls.buffer import read_broker_records
 from eventbroker._calls.short_call import event_ack, event_poll, event_publish, event_retry
-from eventbroker._native import abi, log
+from eventbroker._native import abi
 from eventbroker._native.constants import CONNECTED, EVENT_DEFAULT_PAYLOAD, EVENT_MAX_PARTITIONS
 from eventbroker._native.ffi import word
 from eventbroker._values.argument import check_int, encode
@@ -81,10 +81,10 @@ class SpecifiedEventBroker(Broker[Payload]):
         """
         names = self._encode(topic)
         count = 0 if partition_count is None else check_int("partition_count", partition_count)
-        frame = encode_groups(groups)
-        if partition_count is not None and not (count and frame):  # create_with would accept 0
-            return log.call(call, abi.event_create_with_log, *names, count) == 1
-        return log.call(call, abi.event_create_with, *names, count, frame, len(frame)) == 1
+        strings = encode_groups(groups)
+        if partition_count is not None and not (count and strings):  # create_with would accept 0
+            return call(abi.event_create, *names, count) == 1
+        return call(abi.event_create_with, *names, count, strings, len(strings)) == 1
 
     def join(self, topic: str, group: str, member: str) -> list[int]:
         """Low-level: add a member to a consumer group and return the partitions that it now owns.

@@ -53,22 +53,21 @@ from eventbroker._values.payload import Generic, Payload
 from eventbroker._values.position import Duplicate, Position
 from eventbroker._values.record import BrokerRecord
 
-from .deprecated import DeprecatedConsumer, DeprecatedTopic
 from .everyday import try_send
 from .ordered_call import Publish, in_order
 from .specified import give_back
 
 if TYPE_CHECKING:
-    from collections.abc import Awaitable, Callable, Iterable
+    from collections.abc import Callable, Iterable
     from types import EllipsisType
 
     from typing_extensions import Self
 
     from eventbroker._values.consumer_record import Settlement
 
+    from .encoded_record import Headers
     from .everyday import EverydayEventBroker
     from .producer_record import ProducerRecords
-    from .send import Headers
 
 # Errors that end a wait without an exception, because the next call raises them.
 _PERSISTENT_ERRORS = (ClosedError, DamagedError, DiskFullError, StorageError, ValueError)
@@ -121,7 +120,7 @@ def _make_publish(topic: Child[Any], work: partial[Any]) -> Publish:
 
 
 @accelerate(BrokerRecord, Position, Duplicate)
-class Topic(Child[Payload], DeprecatedTopic[Payload]):
+class Topic(Child[Payload]):
     """Low-level: a handle to a topic, returned by EventBroker.topic.
 
     Its methods do the same as those of EventBroker and raise the same errors, but
@@ -211,16 +210,10 @@ class Topic(Child[Payload], DeprecatedTopic[Payload]):
         """Do the same as send for asyncio. See EventBroker.asend."""
         if not self._handle:
             self._raise_closed()
-        if json is not ...:
-            payload = write_json(payload, json, self._binary)
-        asend: Callable[..., Awaitable[Position]] = self._broker.asend
-        if id is not None:  # an override in a subclass may lack it
-            asend = partial(asend, id=id)
-        if latest is not False:  # it may have id, and lack this
-            asend = partial(asend, latest=latest)
-        return await asend(
+        return await self._broker.asend(
             self._name,
             payload,
+            json=json,
             key=key,
             headers=headers,
             time=time,
@@ -228,6 +221,8 @@ class Topic(Child[Payload], DeprecatedTopic[Payload]):
             timeout=timeout,
             delay=delay,
             not_before=not_before,
+            id=id,
+            latest=latest,
         )
 
     def send_many(
@@ -256,9 +251,7 @@ class Topic(Child[Payload], DeprecatedTopic[Payload]):
         g = encode("group", group)
         m = encode("member", member)
         arguments = (handle, g, len(g), m, len(m))
-        consumer = Consumer._of(self._broker, self._name, abi.event_consumer, *arguments)
-        consumer._names = (group, member)
-        return consumer
+        return Consumer._of(self._broker, self._name, abi.event_consumer, *arguments)
 
     def join(self, group: str, member: str) -> Consumer[Payload]:
         """Add a member to a consumer group, as EventBroker.join does, and return a handle to it.
@@ -275,7 +268,7 @@ class Topic(Child[Payload], DeprecatedTopic[Payload]):
 
 
 @accelerate(BrokerRecord, ConsumerRecord, Taken)
-class Consumer(Child[Payload], DeprecatedConsumer[Payload]):
+class Consumer(Child[Payload]):
     """Low-level: a handle to a member of a consumer group, from Topic.join or Topic.consumer.
 
     Its methods do the same as those of EventBroker and raise the same errors, but

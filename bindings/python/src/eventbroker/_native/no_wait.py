@@ -13,7 +13,7 @@ from .ffi import keep_gil
 
 LARGE_COPY = 32768  # a call that copies more bytes releases the GIL, as in accel/accel.h
 
-event_send_later = keep_gil(abi.event_send_later)
+event_send = keep_gil(abi.event_send)
 event_service_next = keep_gil(abi.event_service_next)
 
 # Only for a PubSub without a file, where they never wait. Its handles take no NO_WAIT.

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from ctypes import byref
-from typing import TYPE_CHECKING
 
 from eventbroker._calls.reason import make_reason
 from eventbroker._calls.result import describe_error
@@ -13,9 +12,6 @@ from eventbroker._native.error import report
 from eventbroker._native.structs import Log
 
 from .subscriber import NOT_CALLED, Unconfirmed
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
 
 
 class Caller:
@@ -38,22 +34,19 @@ class Caller:
             reason = make_reason(result, text)
         except BaseException as interrupt:  # from the exception's own methods, or Ctrl-C
             return self._interrupt(token, interrupt)
-        arguments = (token, text, len(text), reason, len(reason))
-        return self._call_and_log(abi.pubsub_fail, arguments, result)
+        return self._fail(token, text, reason, result)
 
     def _settle(self, token: int, outcome: int, text: bytes) -> int:
-        return self._call_and_log(abi.pubsub_settle_with_log, (token, outcome, text, len(text)))
+        if outcome == PUBSUB_FAILED:  # only this call returns the warning
+            return self._fail(token, text, text)
+        self.busy = False
+        return int(abi.pubsub_settle(token, outcome, text, len(text)))
 
-    def _call_and_log(
-        self,
-        function: Callable[..., int],
-        arguments: tuple[object, ...],
-        error: Exception | None = None,
-    ) -> int:
-        """Do the same as log.call, but return a failed status, because drain must go on."""
+    def _fail(self, token: int, text: bytes, reason: bytes, error: Exception | None = None) -> int:
+        """Report a failure and log it. Return a failed status, because drain must go on."""
         self.busy = False
         entry = Log()
-        status = function(*arguments, byref(entry))
+        status: int = abi.pubsub_fail(token, text, len(text), reason, len(reason), byref(entry))
         if entry.level:
             log.write(entry.level, entry.text, error)
         return status

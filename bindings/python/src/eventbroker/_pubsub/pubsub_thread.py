@@ -185,7 +185,9 @@ def begin_close(broker: int) -> int:
 def close_now(broker: int) -> None:
     """Close a broker without waiting, because it is garbage or the interpreter exits."""
     open_pubsubs.discard(broker)
-    broker_log.close(begin_close, broker)
+    broker_log.report_unhandled(broker)
+    begin_close(broker)
+    broker_log.flush()
 
 
 def is_in_handler() -> bool:

@@ -79,7 +79,7 @@ class AsyncService(TaskService[Payload]):
         try:
             await self._wait(EVENT_UNTIL_DRAINED, timeout)
         except TimedOutError:
-            if get_caller(EVENT_UNTIL_DRAINED) == (0, 0):
+            if get_caller() == (0, 0):
                 await self._join_tasks(check_timeout(timeout))
             raise
 
@@ -149,7 +149,7 @@ class AsyncService(TaskService[Payload]):
             self._shut_down()
         else:
             self._check_loop()
-        caller = get_caller(until)
+        caller = get_caller()
         late = await self._await(until, timeout, caller)
         if until != EVENT_UNTIL_IDLE and caller == (0, 0) and not late:
             await self._join_tasks(check_timeout(timeout))

@@ -13,7 +13,7 @@ from eventbroker._calls.holder import closing_on_this_thread
 from eventbroker._calls.poller import Poller
 from eventbroker._calls.reason import make_reason
 from eventbroker._calls.result import describe_error
-from eventbroker._calls.worker import ThreadWorker, current_worker
+from eventbroker._calls.worker import current_worker
 from eventbroker._native import abi, log
 from eventbroker._native.constants import (
     EVENT_AGAIN,
@@ -177,14 +177,11 @@ class BaseService(Generic[Payload]):
         return result in (EVENT_COUNTED, EVENT_COUNTED_FIRST)  # not the failure of several records
 
 
-def get_caller(until: int) -> tuple[int, int]:
+def get_caller() -> tuple[int, int]:
     """Return caller and caller_delivery for eb_event_service_waiter."""
     if (worker := current_worker()) is None:
         return 0, 0
-    stops = until in (EVENT_UNTIL_STOPPED, EVENT_UNTIL_CLOSED)
-    if worker.delivery == CALLBACK_THREAD and not (stops and isinstance(worker, ThreadWorker)):
-        return worker.service, 0  # only a callback of serve waits for the handlers, in stop
-    return worker.service, worker.delivery
+    return worker.service, 0 if worker.delivery == CALLBACK_THREAD else worker.delivery
 
 
 def get_ignored_errors(until: int) -> tuple[type[Exception], ...]:

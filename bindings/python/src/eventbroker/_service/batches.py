@@ -118,7 +118,7 @@ class BatchTaker:
 
 def encode_limits(size: int, wait: Duration) -> tuple[int, int]:
     """Return the arguments size and wait_ms of the library."""
-    return check_int("size", size), to_milliseconds("wait", wait, 0)
+    return check_int("size", size), to_milliseconds("wait", wait)
 
 
 def take_batch(

@@ -19,7 +19,7 @@ from eventbroker._calls.poller import Poller
 from eventbroker._calls.wait import SLICE, slices
 from eventbroker._calls.worker import current_worker, exiting
 from eventbroker._native import abi, log
-from eventbroker._native.constants import EVENT_AGAIN, EVENT_UNTIL_CLOSED
+from eventbroker._native.constants import EVENT_AGAIN
 from eventbroker._native.error import ClosedError, ForkedError, InternalError
 from eventbroker._native.ffi import check
 from eventbroker._native.lazy import asyncio, current_loop
@@ -90,7 +90,7 @@ def _waiter(broker: int) -> Iterator[int]:
     waiter = c_uint64()
     try:
         with closing_on_this_thread():
-            caller = get_caller(EVENT_UNTIL_CLOSED)
+            caller = get_caller()
             check(abi.event_close_waiter(broker, thread, *caller, byref(waiter)))
             yield waiter.value
     finally:

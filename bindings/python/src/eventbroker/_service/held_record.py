@@ -87,7 +87,10 @@ class HeldRecord(Held, Generic[Payload]):
     True
     """
 
-    __slots__ = ("_is_gone",)  # unset until the user has settled the record, or found it revoked
+    __slots__ = (
+        "_is_answered",  # unset until a settlement of the user has counted
+        "_is_gone",  # unset until the user has settled the record, or found it revoked
+    )
     __match_args__ = ("topic", "partition", "offset", "payload", "attempt")
 
     def __init__(self, record: ConsumerRecord[Payload], member: Member) -> None:
@@ -154,12 +157,12 @@ class HeldRecord(Held, Generic[Payload]):
 
     @property
     def revoked(self) -> bool:
-        """Whether the record is no longer yours, for example because of handler_timeout.
+        """Whether the record was taken away before you settled it, for example by handler_timeout.
 
         Then your result has no effect, so a long computation can stop early. A record remains
         yours when its partition moves to another service or loop.
         """
-        return not self._settle("keep")
+        return not hasattr(self, "_is_answered") and not self._settle("keep")
 
     def ack(self) -> bool:
         """Acknowledge the record: it is done."""
@@ -209,7 +212,7 @@ class HeldRecord(Held, Generic[Payload]):
 
     async def arevoked(self) -> bool:
         """Return revoked, for asyncio: other tasks run while this one waits."""
-        return not await self._asettle("keep")
+        return not hasattr(self, "_is_answered") and not await self._asettle("keep")
 
     def __repr__(self) -> str:
         return format_record(self)
@@ -232,6 +235,8 @@ class HeldRecord(Held, Generic[Payload]):
         was_held = self._member.call(abi.event_service_settle, self._delivery, *settlement) == 1
         if outcome != "keep" or not was_held:
             self._is_gone = True
+            if was_held:
+                self._is_answered = True
         return was_held
 
     _asettle = awaitable(_settle)

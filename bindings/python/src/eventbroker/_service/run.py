@@ -14,7 +14,7 @@ from eventbroker._calls.poller import Poller
 from eventbroker._calls.sleep import sleep_until_ready
 from eventbroker._calls.wait import SLICE, repeat
 from eventbroker._native import abi, log
-from eventbroker._native.constants import EVENT_AGAIN, EVENT_UNTIL_ENDED, LOG_WARNING
+from eventbroker._native.constants import EVENT_AGAIN, LOG_WARNING
 from eventbroker._native.ffi import check
 from eventbroker._native.lazy import asyncio
 from eventbroker._values.argument import type_error
@@ -63,7 +63,7 @@ def run(*services: Service[Any]) -> None:
             itself. In the second case, no service has stopped.
     """
     _check_services("run", services, (Service,))
-    caller = get_caller(EVENT_UNTIL_ENDED)
+    caller = get_caller()
     if services and coroutines.inside.get():  # it would block the event loop of async handlers
         caller = (services[0]._handle, 0)
     waiter = _Waiter(services)
@@ -102,7 +102,7 @@ async def arun(*services: AsyncService[Any] | Service[Any]) -> None:
             if service._is_new:
                 await service
             service._check_loop()
-        waiter.begin(get_caller(EVENT_UNTIL_ENDED))
+        waiter.begin(get_caller())
         while waiter.wait(0) == EVENT_AGAIN:
             await poller.wait(waiter.handle.value, inf)
         if linger := signals.get_linger(waiter.on_signal):

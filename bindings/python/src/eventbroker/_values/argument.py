@@ -38,7 +38,7 @@ INT64_MIN = -(2**63)
 INT64_MAX = 2**63 - 1
 UINT64_MAX = 2**64 - 1
 
-_MIN_SECONDS = 0.001
+MIN_SECONDS = 0.001
 _MAX_SECONDS = 86_400
 MAX_DELAY = 3650 * 86_400  # seconds
 MAX_TIME = 253_402_300_799.999  # the end of the year 9999, in seconds since 1970
@@ -259,7 +259,7 @@ def unwrap_time(name: str, value: Any) -> Any:
 
 
 def to_milliseconds(
-    name: str, duration: Duration, low: float = _MIN_SECONDS, high: float = _MAX_SECONDS
+    name: str, duration: Duration, low: float = MIN_SECONDS, high: float = _MAX_SECONDS
 ) -> int:
     """Return 0, or a duration from low through high seconds, in milliseconds, rounded.
 

@@ -8,6 +8,7 @@ from struct import pack
 from typing import TYPE_CHECKING, Any, TypeAlias
 
 from eventbroker._native.constants import EVENT_MAX_BATCH, OUTCOME_NAMES
+from eventbroker._native.structs import String
 
 from .argument import (
     Time,
@@ -22,7 +23,6 @@ from .argument import (
     value_error,
 )
 from .consumer_record import ConsumerRecord, DelayedRecord, Failure, Settlement
-from .words import WordWriter
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -102,14 +102,10 @@ def encode_deliveries(deliveries: Deliveries) -> Any:
     return (c_int64 * len(numbers))(*numbers)
 
 
-def encode_groups(groups: Iterable[str]) -> bytes:
-    """Return the frame "names" of eventbroker.h, or nothing for no groups."""
-    names = copy_items("groups", groups)
-    words = WordWriter("groups")
-    words.count(len(names))
-    for i, name in enumerate(names):
-        words.text(f"group {i}:", name)
-    return words.frame() if names else b""
+def encode_groups(groups: Iterable[str]) -> Any:
+    """Return an array of eb_string, which keeps its texts alive."""
+    names = [encode(f"groups: group {i}:", g) for i, g in enumerate(copy_items("groups", groups))]
+    return (String * len(names))(*zip(names, map(len, names), strict=True))
 
 
 def encode_after(after: DelayedRecord[Any] | tuple[Time, int] | None) -> tuple[int, int]:

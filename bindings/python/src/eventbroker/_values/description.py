@@ -30,7 +30,7 @@ class GroupPartition(NamedTuple):
     attempts: int
     """How often the record at committed has failed."""
     dead_letters: int
-    """Number of records that EventBroker.dead_letters returns."""
+    """Number of records that EventBroker.failures returns."""
     in_flight: bool
     """Whether a record is in flight."""
     since: float

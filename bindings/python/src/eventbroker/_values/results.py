@@ -2,14 +2,13 @@
 """The results that can grow, and the readers of their frames."""
 
 # ruff: noqa: D205, D415, RUF100 - a comment is one paragraph, however long
-# ruff: noqa: B006, B008, RUF012 - the default of a later field is what an empty frame has
-# ruff: noqa: PYI034 - get_type_hints cannot find Self in Python 3.10
-from functools import cached_property
+# ruff: noqa: RUF012 - the default of a later field is what an empty frame has
 from typing import Any
 
 from .consumer_record import ConsumerRecord
-from .growing import GrowingTuple, Result
+from .old_pickles import PickledAsTuple
 from .payload import Generic, NamedTuple, Payload
+from .result import Result
 from .result_reader import ResultReader
 from .rules import Order
 
@@ -48,7 +47,14 @@ def read_history(frame: ResultReader) -> TopicHistory:
     )
 
 
-class _PendingRecord(NamedTuple, Generic[Payload]):
+class PendingRecord(PickledAsTuple, Result, Generic[Payload]):
+    """A PendingRecord is a record that is in flight, has a failed attempt and is not settled, or
+    keeps ending its worker. It is a result of EventBroker.pending. Times are like time.time(),
+    and durations are seconds.
+
+    It is immutable and no tuple, so a later version may add attributes.
+    """
+
     record: ConsumerRecord[Payload]
     """The record, with the attempt of its current or next delivery. Its delivery is 0 if it is
     not in flight, or if poll has returned it.
@@ -59,43 +65,8 @@ class _PendingRecord(NamedTuple, Generic[Payload]):
     """When the member got the record; None if it is not in flight, or if poll has returned it."""
     rests_until: float | None
     """When its back-off ends or has ended; None if it is in flight or has no back-off."""
-
-
-class PendingRecord(GrowingTuple, _PendingRecord[Payload]):
-    """A PendingRecord is a record that is in flight, has a failed attempt and is not settled, or
-    keeps ending its worker. It is a result of EventBroker.pending. Times are like time.time(),
-    and durations are seconds.
-
-    It is a named tuple. Its properties are no items of the tuple, so unpacking, == and _asdict
-    leave them out. repr shows those that differ from their defaults.
-    """
-
-    def __new__(
-        cls,
-        record: ConsumerRecord[Payload],
-        member: str,
-        since: float | None,
-        rests_until: float | None,
-        *,
-        reason: str = "",
-    ) -> "PendingRecord[Payload]":
-        """Make a result, for example for a test."""
-        items = (
-            record,
-            member,
-            since,
-            rests_until,
-        )
-        self = tuple.__new__(cls, items)
-        vars(self).update(
-            reason=reason,
-        )
-        return self
-
-    @cached_property
-    def reason(self) -> str:
-        """The reason of its last failed attempt; empty if none was given."""
-        return ""
+    reason: str = ""
+    """The reason of its last failed attempt; empty if none was given."""
 
 
 def read_pending_record(frame: ResultReader) -> PendingRecord[Any]:
@@ -109,7 +80,13 @@ def read_pending_record(frame: ResultReader) -> PendingRecord[Any]:
     )
 
 
-class _GroupStatus(NamedTuple):
+class GroupStatus(PickledAsTuple, Result):
+    """A GroupStatus sums up a group in all partitions. Times are like time.time(), and durations
+    are seconds.
+
+    It is immutable and no tuple, so a later version may add attributes.
+    """
+
     name: str
     """The name of the group."""
     order: Order
@@ -142,99 +119,22 @@ class _GroupStatus(NamedTuple):
     """The reason of the last failed attempt that had one; empty if none had."""
     failed_at: float | None
     """When the last attempt with a reason has failed; None if none had a reason."""
-
-
-class GroupStatus(GrowingTuple, _GroupStatus):
-    """A GroupStatus sums up a group in all partitions. Times are like time.time(), and durations
-    are seconds.
-
-    It is a named tuple. Its properties are no items of the tuple, so unpacking, == and _asdict
-    leave them out. repr shows those that differ from their defaults.
+    damaged: int = 0
+    """The number of partitions in which a damaged block holds up the group."""
+    redeliveries: int = 0
+    """The number of dead letters that are delivered again. The lag includes them."""
+    waiting_since: float | None = None
+    """The earliest time of the records at the committed offsets, where a record that was delayed
+    counts from when it was due. It is None if none has a time.
     """
-
-    def __new__(
-        cls,
-        name: str,
-        order: Order,
-        members: list[str],
-        lag: int,
-        in_flight: int,
-        retrying: int,
-        dead_letters: int,
-        oldest: float | None,
-        since: float | None,
-        acknowledged: int,
-        failed: int,
-        reason: str,
-        failed_at: float | None,
-        *,
-        damaged: int = 0,
-        redeliveries: int = 0,
-        waiting_since: float | None = None,
-        paused_since: float | None = None,
-        replaying: bool = False,
-        full_windows: int = 0,
-    ) -> "GroupStatus":
-        """Make a result, for example for a test."""
-        items = (
-            name,
-            order,
-            members,
-            lag,
-            in_flight,
-            retrying,
-            dead_letters,
-            oldest,
-            since,
-            acknowledged,
-            failed,
-            reason,
-            failed_at,
-        )
-        self = tuple.__new__(cls, items)
-        vars(self).update(
-            damaged=damaged,
-            redeliveries=redeliveries,
-            waiting_since=waiting_since,
-            paused_since=paused_since,
-            replaying=replaying,
-            full_windows=full_windows,
-        )
-        return self
-
-    @cached_property
-    def damaged(self) -> int:
-        """The number of partitions in which a damaged block holds up the group."""
-        return 0
-
-    @cached_property
-    def redeliveries(self) -> int:
-        """The number of dead letters that are delivered again. The lag includes them."""
-        return 0
-
-    @cached_property
-    def waiting_since(self) -> float | None:
-        """The earliest time of the records at the committed offsets, where a record that was
-        delayed counts from when it was due. It is None if none has a time.
-        """
-        return None
-
-    @cached_property
-    def paused_since(self) -> float | None:
-        """When the group was paused. It is None if the group is not paused."""
-        return None
-
-    @cached_property
-    def replaying(self) -> bool:
-        """Whether the group has yet to settle records that have come from the history."""
-        return False
-
-    @cached_property
-    def full_windows(self) -> int:
-        """The number of partitions in which records wait although a worker could take them,
-        because the group is ordered by key and has reached its limit of unsettled records.
-        """
-        return 0
+    paused_since: float | None = None
+    """When the group was paused. It is None if the group is not paused."""
+    replaying: bool = False
+    """Whether the group has yet to settle records that have come from the history."""
+    full_windows: int = 0
+    """The number of partitions in which records wait although a worker could take them, because
+    the group is ordered by key and has reached its limit of unsettled records.
+    """
 
 
 def read_group_status(frame: ResultReader) -> GroupStatus:
@@ -290,7 +190,13 @@ def read_blocked(frame: ResultReader) -> Blocked:
     )
 
 
-class _TopicStatus(NamedTuple):
+class TopicStatus(PickledAsTuple, Result):
+    """A TopicStatus sums up a topic at one instant. It is the result of EventBroker.inspect.
+    Times are like time.time(), and durations are seconds.
+
+    It is immutable and no tuple, so a later version may add attributes.
+    """
+
     partitions: int
     """The number of partitions."""
     capacity: int
@@ -307,96 +213,24 @@ class _TopicStatus(NamedTuple):
     """When the earliest delayed record is due; None if no record is delayed."""
     groups: list[GroupStatus]
     """The groups, sorted by name."""
-
-
-class TopicStatus(GrowingTuple, _TopicStatus):
-    """A TopicStatus sums up a topic at one instant. It is the result of EventBroker.inspect.
-    Times are like time.time(), and durations are seconds.
-
-    It is a named tuple. Its properties are no items of the tuple, so unpacking, == and _asdict
-    leave them out. repr shows those that differ from their defaults.
+    blocked: Blocked = read_blocked(ResultReader(b""))
+    """The partitions that refuse records below their capacity."""
+    ids: int = 0
+    """The number of ids whose window is not over."""
+    id_window: float = 0.0
+    """How long the topic remembers an id at least."""
+    history: TopicHistory = read_history(ResultReader(b""))
+    """The limits and the size of the history."""
+    history_cut_at: float | None = None
+    """When a full disk or a full broker has last made the history drop records early. It is None
+    if the history has all the records that its limits allow.
     """
-
-    def __new__(
-        cls,
-        partitions: int,
-        capacity: int,
-        full: int,
-        retained: int,
-        sent: int,
-        delayed: int,
-        next_due: float | None,
-        groups: list[GroupStatus],
-        *,
-        blocked: Blocked = read_blocked(ResultReader(b"")),
-        ids: int = 0,
-        id_window: float = 0.0,
-        history: TopicHistory = read_history(ResultReader(b"")),
-        history_cut_at: float | None = None,
-        used_bytes: int = 0,
-        broker_max_bytes: int = 0,
-    ) -> "TopicStatus":
-        """Make a result, for example for a test."""
-        items = (
-            partitions,
-            capacity,
-            full,
-            retained,
-            sent,
-            delayed,
-            next_due,
-            groups,
-        )
-        self = tuple.__new__(cls, items)
-        vars(self).update(
-            blocked=blocked,
-            ids=ids,
-            id_window=id_window,
-            history=history,
-            history_cut_at=history_cut_at,
-            used_bytes=used_bytes,
-            broker_max_bytes=broker_max_bytes,
-        )
-        return self
-
-    @cached_property
-    def blocked(self) -> Blocked:
-        """The partitions that refuse records below their capacity."""
-        return read_blocked(ResultReader(b""))
-
-    @cached_property
-    def ids(self) -> int:
-        """The number of ids whose window is not over."""
-        return 0
-
-    @cached_property
-    def id_window(self) -> float:
-        """How long the topic remembers an id at least."""
-        return 0.0
-
-    @cached_property
-    def history(self) -> TopicHistory:
-        """The limits and the size of the history."""
-        return read_history(ResultReader(b""))
-
-    @cached_property
-    def history_cut_at(self) -> float | None:
-        """When a full disk or a full broker has last made the history drop records early. It is
-        None if the history has all the records that its limits allow.
-        """
-        return None
-
-    @cached_property
-    def used_bytes(self) -> int:
-        """What the topic counts for the broker's limit of bytes, without the history. It is 0 if
-        the broker has no such limit.
-        """
-        return 0
-
-    @cached_property
-    def broker_max_bytes(self) -> int:
-        """The current limit of bytes for all topics together, or 0."""
-        return 0
+    used_bytes: int = 0
+    """What the topic counts for the broker's limit of bytes, without the history. It is 0 if the
+    broker has no such limit.
+    """
+    broker_max_bytes: int = 0
+    """The current limit of bytes for all topics together, or 0."""
 
 
 def read_topic_status(frame: ResultReader) -> TopicStatus:

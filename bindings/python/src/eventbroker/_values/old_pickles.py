@@ -1,0 +1,41 @@
+"""Loads the pickles that releases up to 0.6.0 have written. Only pickle uses these names."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from .record import DeadLetter
+
+if TYPE_CHECKING:
+    from typing_extensions import Self
+
+
+class PickledAsTuple:
+    """A base of a Result that was a named tuple. Its pickles pass the first fields to __new__."""
+
+    if TYPE_CHECKING:
+        _names: tuple[str, ...]
+    else:  # otherwise type checkers would accept these items in a call of the class
+
+        def __new__(cls, /, *items: Any, **_: Any) -> Self:
+            result = object.__new__(cls)
+            if items:
+                vars(result).update(zip(cls._names, items, strict=False))
+            return result
+
+
+class Letter:
+    """The name of a PubSub's dead letter in a pickle. It loads as a DeadLetter without a topic."""
+
+    def __new__(cls, *fields: Any) -> Any:
+        return DeadLetter("", *fields)
+
+
+def load_producer_record(record: object, state: dict[str, Any]) -> None:
+    """Restore a ProducerRecord, whose options may have replace, with or without latest.
+
+    replace becomes latest, which also sends the record if the earlier one is published.
+    """
+    vars(record).update(state)
+    if options := state.get("_options"):
+        vars(record)["_options"] = (*options[:3], options[-1])
