@@ -111,7 +111,7 @@ class Shop:
 
         def have_joined() -> bool:
             # The file is open only briefly, so that no process has it open after the kill.
-            with suppress(ValueError), EventBroker.open(self.file, create=False) as broker:
+            with suppress(ValueError), EventBroker.at(self.file, create=False) as broker:
                 groups = broker.describe("orders").groups
                 self.members.update(member for group in groups for member in group.members)
             return len(self.members) == expected
@@ -122,7 +122,7 @@ class Shop:
 
         def have_recovered() -> bool:
             # Otherwise three kills could hit the same order, and make it a dead letter.
-            with EventBroker.open(self.file, create=False) as broker:
+            with EventBroker.at(self.file, create=False) as broker:
                 return broker.inspect("orders").groups[0].retrying == 0
 
         expected = len(self.members) + WEB_WORKERS + 1
@@ -170,7 +170,7 @@ def test_every_accepted_order_is_paid_although_all_processes_are_killed(tmp_path
         for _ in range(ROUNDS):
             with shop.running():
                 shop.wait_until_busy()
-        with shop.running(), EventBroker.open(shop.file, create=False) as broker:
+        with shop.running(), EventBroker.at(shop.file, create=False) as broker:
             end.set()
             list(load)
             broker.wait_idle("orders", "billing", HANG)

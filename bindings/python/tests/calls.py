@@ -46,7 +46,7 @@ _NOT_CALLED = (
 # These get a group of their own, so that the group of the other calls stays as it is.
 _CHANGE_GROUPS = ("create_group", "delete_group", "join", "join_with", "leave")
 _WANTED = (("retain", "max_bytes"), ("send", "payload"), ("create", "partition_count"))  # optional
-_NEED_A_FILE = ((EventBroker, "open"), (EventBroker, "backup"))
+_NEED_A_FILE = ((EventBroker, "backup"),)
 
 
 def arguments_of(kind: type) -> dict[str, dict[str, Any]]:

@@ -87,8 +87,8 @@ class LikeStub(Broker):
 
     @property
     def dead_letters(self) -> list[dramatiq.Message[Any]]:
-        queues = (self.client.dead_letters(topic, "dramatiq") for topic in self.client.topics())
-        return [dramatiq.Message.decode(letter.payload) for queue in queues for letter in queue]
+        queues = (self.client.failures(topic, "dramatiq") for topic in self.client.topics())
+        return [dramatiq.Message.decode(one.record.payload) for queue in queues for one in queue]
 
     def join(self, queue_name: str, *, timeout: int | None = None, fail_fast: bool = True) -> None:
         super().join(queue_name, timeout=timeout)

@@ -44,7 +44,7 @@ class Cluster:
         self.processes.enter_context(replica)
 
     def connect(self, timeout: float = NEVER) -> EventBroker:
-        return EventBroker.connect(self.url, name="n", capacity=2, timeout=timeout, lease=NEVER)
+        return EventBroker.at(f"{self.url}/n", capacity=2, timeout=timeout, lease=NEVER)
 
     @contextmanager
     def silent(self) -> Iterator[None]:

@@ -66,7 +66,7 @@ check_import() {
 check_command() (
     local code=0 signal
     cd "$(mktemp -d -p "$work")"
-    "$work/empty/bin/python" -c 'import eventbroker; eventbroker.EventBroker.open("a.db").create("t", 1)'
+    "$work/empty/bin/python" -c 'import eventbroker; eventbroker.EventBroker.at("a.db").create("t", 1)'
     echo 'a book' | "$@" send a.db t
     contains "$("$@" peek a.db t)" 'a book'
     "$@" peek a.db missing 2>/dev/null || code=$?

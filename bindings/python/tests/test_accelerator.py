@@ -28,6 +28,7 @@ from eventbroker import (
     HeldRecord,
     MessageBroker,
     Position,
+    ProducerRecord,
     Taken,
     Topic,
 )
@@ -150,6 +151,8 @@ def test_reference_counts_stay_the_same() -> None:
             topic.publish(0, "y")
             broker.publish_many(name, [(0, "y")])
             assert broker.send(name, "y", key=name, headers={name: name}).partition == 0
+            record = ProducerRecord(name, name, {name: name}, id=name)
+            assert len(broker.send_many(name, [record])) == 1
             assert topic.send(json=name).partition == 0
             assert messages.poll(name, "g") is None
             offset = messages.publish(name, "x")

@@ -24,7 +24,7 @@ anyio = pytest.importorskip("anyio")
 @pytest.fixture
 def broker(tmp_path: Path) -> Iterator[EventBroker]:
     """A broker in a file, whose only partition is full."""
-    with EventBroker.open(tmp_path / "o.db", capacity_per_partition=1) as made:
+    with EventBroker.at(tmp_path / "o.db", capacity=1) as made:
         made.create("t", 1)
         made.create_group("t", "g")
         made.send("t", "a")

@@ -241,7 +241,7 @@ def test_an_endless_iterable_is_not_read_to_its_end(broker: EventBroker) -> None
         broker.ack_many("t", "g", "m", endless((0, 0), 1024))
     with pytest.raises(ValueError, match="deliveries: has 10000001 or more elements"):
         broker.discard("t", "g", endless(1, 10_000_000))
-    with pytest.raises(ValueError, match=r"headers .* max_payload"):
+    with pytest.raises(ValueError, match=r"headers: .* max_payload"):
         broker.send("t", "x", headers=endless(("", ""), 65536))
 
 
@@ -254,7 +254,8 @@ def test_a_dead_letter_without_a_list_is_refused(broker: EventBroker) -> None:
     broker.send("t", "x")
     with broker.consume("t", "g") as records:
         next(iter(records)).reject()
-    for one in (*broker.failures("t", "g"), *broker.dead_letters("t", "g")):
+    [failure] = broker.failures("t", "g")
+    for one in (failure, failure.record):
         with pytest.raises(TypeError, match=f"deliveries: must be a list .* {type(one).__name__}$"):
             broker.redeliver("t", "g", one)  # type: ignore[arg-type]
     assert broker.redeliver("t", "g", broker.failures("t", "g")) == 1
@@ -275,7 +276,7 @@ def test_what_follows_a_text_that_is_too_long_is_not_copied(broker: EventBroker)
     try:
         with pytest.raises(ValueError, match=r"payload of message 1: .*max_payload"):
             broker.publish_many("t", [(0, "x"), *[(0, long)] * 100])
-        with pytest.raises(ValueError, match=r"headers .* max_payload"):
+        with pytest.raises(ValueError, match=r"headers: .* max_payload"):
             broker.send("t", "x", headers=[("name", long)] * 100)
         assert tracemalloc.get_traced_memory()[1] < 10 * len(long)
     finally:

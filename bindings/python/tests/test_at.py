@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import copy
-import inspect
 import math
 import threading
 from datetime import timedelta
@@ -13,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 from handlers import HANG
-from intercept import InterceptedError
+from intercept import InterceptedError, intercept
 
 from eventbroker import EventBroker
 from eventbroker._native import abi
@@ -86,10 +84,8 @@ def test_only_a_cluster_needs_an_executor_for_ctrl_c(
 FORGOTTEN = """
 import logging, os
 from eventbroker import EventBroker
-from eventbroker._calls import broker_log
 logging.basicConfig(format="logged: %(message)s")
 memory, file = EventBroker.at("memory:"), EventBroker.at(os.environ["FILE"])
-print(file.handle in broker_log._threads and memory.handle not in broker_log._threads)
 memory.create("t")
 memory.send("t", "x")
 with memory.consume("t", "g"):
@@ -97,11 +93,11 @@ with memory.consume("t", "g"):
 """
 
 
-def test_a_file_has_a_log_thread_and_the_exit_closes_a_broker(
+def test_opening_logs_and_the_exit_closes_a_broker(
     run_python: Callable[..., subprocess.CompletedProcess[str]], path: Path
 ) -> None:
     done = run_python(FORGOTTEN, FILE=str(path))
-    assert (done.stdout, done.returncode) == ("True\n", 0)
+    assert (done.stdout, done.returncode) == ("", 0)
     created, unhandled = done.stderr.splitlines()
     assert created.startswith("logged: created a new file: ")
     assert unhandled.startswith("logged: records were not handled: records=1")
@@ -146,7 +142,7 @@ def test_groups_are_any_iterable_of_names() -> None:
         ("retry_for", math.inf, ValueError, "for no limit, omit it and pass max_attempts=0"),
         ("retry_for", timedelta.max, ValueError, "for no limit, omit it and pass max_attempts=0"),
         ("retry_for", "1h", TypeError, r"not str; pass a timedelta, such as timedelta\(hours=1\)"),
-        ("max_attempts", None, TypeError, "not NoneType; for no limit, pass max_attempts=0"),
+        ("retry_for", 0.0009, ValueError, "is less than 0.001 seconds"),
         ("max_attempts", math.inf, TypeError, "not float; for no limit, pass max_attempts=0"),
         ("max_attempts", 1.5, TypeError, "not float"),
     ],
@@ -158,14 +154,18 @@ def test_a_wrong_limit_of_retries_gets_a_hint(
         broker.consume("t", "g", **{name: value})
 
 
-def test_the_defaults_in_the_signature_count_as_omitted() -> None:
-    with EventBroker.at("memory:") as broker:
-        broker.create("t")
-        bound = inspect.signature(broker.consume).bind("t", "g")
-        bound.apply_defaults()
-        released = {"max_attempts": 3, "max_backoff": 0, "jitter": False, "order": "partition"}
-        for name, value in released.items():
-            default = bound.kwargs[name]
-            assert (default, str(default), f"{default}") == (value, str(value), str(value))
-        with broker.consume(*bound.args, **copy.deepcopy(bound.kwargs)):
-            assert broker.details("t").groups[0].order == "key"
+def test_none_counts_as_omitted(broker: EventBroker) -> None:
+    omitted: dict[str, Any] = dict.fromkeys(("max_attempts", "max_backoff", "jitter", "order"))
+    with intercept("event_service") as written:
+        broker.consume("t", "g", **omitted)
+    with intercept("event_service") as default:
+        broker.consume("t", "g")
+    assert bytes(written[6]) == bytes(default[6])
+    assert (default[6].max_attempts, default[6].jitter, default[6].order) == (0, 0, 0)
+
+
+@pytest.mark.parametrize("name", ["workers", "max_attempts", "prefetch"])
+def test_minus_one_is_not_taken_for_off(broker: EventBroker, name: str) -> None:
+    options: dict[str, Any] = {name: -1}
+    with pytest.raises(ValueError, match=f"^invalid argument: {name}: -1 is negative$"):
+        broker.serve("t", "g", id, **options)

@@ -34,7 +34,7 @@ def test_every_call_that_can_wait_can_be_awaited(kind: type) -> None:
     forms = {name[1:] for name, method in methods.items() if inspect.iscoroutinefunction(method)}
     others = methods.keys() - forms - {f"a{name}" for name in forms}
     if kind in (Topic, Consumer):
-        others -= {"close", "publish_many", "ack_many"}  # it never waits; they are deprecated
+        others -= {"close"}  # it never waits
     services = {"consume", "serve", "aserve", "serve_batches", "aserve_batches"}
     assert others <= {"from_handle", "header", "json", "subscriber", *services}
 

@@ -22,9 +22,7 @@ if TYPE_CHECKING:
 def broker(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[EventBroker]:
     """A broker with the records a and b in the topic t, and the group g, ordered by key."""
     in_memory = request.param == "memory"
-    with (
-        EventBroker(9, max_payload=2**20) if in_memory else EventBroker.open(tmp_path / "b") as made
-    ):
+    with EventBroker(9, max_payload=2**20) if in_memory else EventBroker.at(tmp_path / "b") as made:
         made.create("t", 1)
         made.create_group("t", "g", "key")
         made.publish_many("t", [(0, "a"), (0, "b")])

@@ -55,7 +55,7 @@ def test_an_event_broker() -> None:
         assert (one.payload, one.key, one.headers) == (RAW, None, ())
         assert (other.payload, other.key, other.headers) == (b"y", RAW, (("name", RAW),))
         consumer.next([one.reject(), other.reject()], 0)
-        assert [letter.payload for letter in broker.dead_letters("t", "g")] == [RAW, b"y"]
+        assert [one.record.payload for one in broker.failures("t", "g")] == [RAW, b"y"]
         [last], _ = consumer.next()
         assert last.payload == b"x"
 

@@ -36,7 +36,7 @@ def full(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[EventBroker
 
 
 def open_file(folder: Path, capacity: int) -> EventBroker:
-    broker: EventBroker = EventBroker.open(folder / "o.db", capacity)
+    broker: EventBroker = EventBroker.at(folder / "o.db", capacity=capacity)
     broker.create("t", 1)
     return broker
 

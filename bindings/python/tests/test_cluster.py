@@ -137,8 +137,8 @@ def test_connections_share_the_brokers(cluster: Cluster, broker: EventBroker) ->
         assert [(r.payload, r.key) for r in records] == [("a", None), ("b", "k")]
     for capacity in (0, 3):
         with pytest.raises(ValueError, match="capacity"):
-            EventBroker.connect(cluster.url, name="n", capacity=capacity)
-    with EventBroker.connect(cluster.url, name="n") as adopting:
+            EventBroker.at(f"{cluster.url}/n", capacity=capacity)
+    with EventBroker.at(f"{cluster.url}/n", create=False) as adopting:
         assert adopting.send("t", "text") == (0, 2)
 
 
@@ -148,9 +148,9 @@ def test_a_connection_adopts_the_options(cluster: Cluster) -> None:
     long = b"\xff" * 2**20
     with pytest.raises(ValueError, match="max_attempts"):
         MessageBroker.connect(url, name="n")
-    EventBroker.connect(url, name="n", capacity=1, binary=True, max_payload=len(long)).close()
+    EventBroker.at(f"{url}/n", capacity=1, binary=True, max_payload=len(long)).close()
     MessageBroker.connect(url, name="n", max_attempts=1, binary=True, max_payload=len(long)).close()
-    with EventBroker.connect(url, name="n") as events:
+    with EventBroker.at(f"{url}/n") as events:
         events.create("t", 2)
         assert events.publish_many("t", [(0, part), (1, part)]) == [0, 0]
         assert events.topic("t").join("g", "m").next().records[0].payload == part
@@ -161,8 +161,8 @@ def test_a_connection_adopts_the_options(cluster: Cluster) -> None:
     if TYPE_CHECKING:
         assert_type(events, EventBroker[Any])
         assert_type(messages, MessageBroker[Any])
-        assert_type(EventBroker.connect(url, name="n", binary=True), EventBroker[bytes])
-        assert_type(EventBroker.connect(url, name="n", capacity=1), EventBroker[str])
+        assert_type(MessageBroker.connect(url, name="n", binary=True), MessageBroker[bytes])
+        assert_type(MessageBroker.connect(url, name="n", max_attempts=1), MessageBroker[str])
 
 
 def test_a_replaced_log_ends_everything(cluster: Cluster, broker: EventBroker) -> None:
@@ -193,8 +193,8 @@ def test_a_replaced_log_ends_everything(cluster: Cluster, broker: EventBroker) -
 
 def test_warnings_about_the_url(cluster: Cluster, caplog: pytest.LogCaptureFixture) -> None:
     with pytest.raises(ValueError, match=r"the query after .* would be ignored"):
-        EventBroker.connect(f"{cluster.url}?color=red", name="n", capacity=1)
-    EventBroker.connect(f"{cluster.url},{cluster.url}", name="n", capacity=1).close()
+        MessageBroker.connect(f"{cluster.url}?color=red", name="n", max_attempts=1)
+    MessageBroker.connect(f"{cluster.url},{cluster.url}", name="n", max_attempts=1).close()
     [warning] = caplog.records
     assert (warning.name, warning.levelname) == ("eventbroker", "WARNING")
     assert "runs alone" in warning.message
@@ -202,21 +202,21 @@ def test_warnings_about_the_url(cluster: Cluster, caplog: pytest.LogCaptureFixtu
 
 def test_causes(cluster: Cluster, refusing: str) -> None:
     with pytest.raises(UnreachableError) as caught:
-        asyncio.run(EventBroker.aconnect(refusing, name="n"))
+        asyncio.run(EventBroker.aat(f"{refusing}/n"))
     error = caught.value
     for same in (error, copy.copy(error), pickle.loads(pickle.dumps(error))):
         assert (same.cause, str(same)) == ("no_server", str(error))
 
     def lacks_replica() -> bool:
         with pytest.raises(OUTAGE) as caught:
-            EventBroker.connect(cluster.url, name="other", timeout=SOON)
+            EventBroker.at(f"{cluster.url}/other", timeout=SOON)
         return isinstance(caught.value, UnreachableError) and caught.value.cause == "no_replica"
 
     eventually(lacks_replica)  # a busy machine looks like another outage
 
 
 def test_errors_of_connect(tmp_path: Path, refusing: str) -> None:
-    connect: Any = partial(EventBroker.connect, refusing, name="n", capacity=1)
+    connect: Any = partial(MessageBroker.connect, refusing, name="n", max_attempts=1)
     with pytest.raises(TypeError, match="timout"):
         connect(timout=1)
     with pytest.raises(ValueError, match="timeout"):
@@ -238,7 +238,7 @@ def test_a_settlement_with_an_unknown_outcome_is_carried_out(
 
 def test_a_nested_loop_counts_as_the_main_thread(broker: EventBroker) -> None:
     """Although executor threads make its calls. A loop on such a thread must wait."""
-    with broker.consume("t", "g", member="c") as outer:
+    with broker.consume("t", "g", member="c", order="partition") as outer:
         held = next(iter(outer))
         with broker.consume("t", "g", member="b", timeout=SOON) as other:
             assert background_call.run(lambda: next(iter(other), None)) is None  # on such a thread
@@ -446,8 +446,8 @@ def test_a_batch_of_sends_with_ids_does_not_wait_for_room(cluster: Cluster) -> N
 @pytest.mark.parametrize("check", IN_EVERY_HOME)
 def test_order(cluster: Cluster, check: Any, monkeypatch: pytest.MonkeyPatch) -> None:
     def connect(capacity: int, **options: Any) -> EventBroker:
-        options |= {"kafka_limits": True, "timeout": NEVER}
-        return EventBroker.connect(cluster.url, name="n", capacity=capacity, **options)
+        options |= {"timeout": NEVER}
+        return EventBroker.at(f"{cluster.url}/n", capacity=capacity, **options)
 
     monkeypatch.setattr(background_call, "_GRACE", HANG)
     check(connect)
@@ -475,7 +475,7 @@ def test_close_comes_after_the_last_settlement(cluster: Cluster, broker: EventBr
 
     with pytest.raises(LookupError):
         asyncio.run(fail())
-    eventually(lambda: len(broker.dead_letters("t", "g")) == 1)
+    eventually(lambda: len(broker.failures("t", "g")) == 1)
 
 
 def test_a_service_stops_during_an_outage(cluster: Cluster, broker: EventBroker) -> None:
@@ -499,7 +499,7 @@ def test_a_service_stops_during_an_outage(cluster: Cluster, broker: EventBroker)
         service.stop(SOON)
         assert time.monotonic() - began >= SOON, "with a timeout, it waits for the cluster"
     assert moved.get_nowait() == [0]
-    assert (len(broker.dead_letters("t", "g")), members(broker)) == (1, [])
+    assert (len(broker.failures("t", "g")), members(broker)) == (1, [])
 
 
 @pytest.mark.alone
@@ -520,7 +520,7 @@ def test_ctrl_c_ends_calls_and_loses_no_record(cluster: Cluster, broker: EventBr
 
 
 def test_pending_signals_end_a_send(cluster: Cluster, run_python: Callable[..., Any]) -> None:
-    broker = f"EventBroker.connect({cluster.url!r}, name='n', capacity=1, timeout={NEVER})"
+    broker = f"EventBroker.at('{cluster.url}/n', capacity=1, timeout={NEVER})"
     program = interrupt_send(broker, 'b.send("t", "x", timeout=None)')
     done = run_python(f"{program}sender = calls[0][0]\n{AWAIT_STOP}{MAKE_ROOM}")
     assert (done.stdout, done.stderr, done.returncode) == ("False True 1\n", "", 0)
@@ -583,7 +583,7 @@ def test_exit(
     ended = run_python(f"""
 from systems import suspend
 from eventbroker import EventBroker, _exit
-broker = EventBroker.connect({cluster.url!r}, name="n", capacity=2, timeout={NEVER}, lease={NEVER})
+broker = EventBroker.at("{cluster.url}/n", capacity=2, timeout={NEVER}, lease={NEVER})
 broker.join("t", "g", "m")
 broker.create_group("t", "h")
 broker.serve("t", "h", id).wait_idle({HANG})
@@ -613,6 +613,6 @@ def test_ctypes_waits_without_the_gil(
         run_with_ctypes(run_python, f"{__file__}::{request.node.name}", tmp_path)
         return
     cluster = request.getfixturevalue("cluster")
-    monkeypatch.delattr(no_wait, "event_send_later")  # a try would be in vain
+    monkeypatch.delattr(no_wait, "event_send")  # a try would be in vain
     with cluster.connect(2 * HANG) as broker:
         check_waits_release_the_gil(broker, cluster.silent())

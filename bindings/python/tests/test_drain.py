@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 def broker(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[EventBroker]:
     """A broker whose topic t has a record that is due in an hour."""
     in_file = request.param == "file"
-    with EventBroker.open(tmp_path / "o.db") if in_file else EventBroker(5) as made:
+    with EventBroker.at(tmp_path / "o.db") if in_file else EventBroker(5) as made:
         made.create("t", 1)
         made.send("t", "later", delay=3600)
         yield made

@@ -191,7 +191,7 @@ def test_a_retry_without_a_key_has_the_changed_options(app: App) -> None:
     app.actor(fail_if_bad, max_retries=2, max_backoff=2).send("bad")
     assert app.finish() == ["ValueError: no credit" + location(fail_if_bad, 2)]
     assert app.calls == ["bad"] * 3
-    assert "no credit" in app.client.dead_letters(*QUEUE)[0].json()["options"]["traceback"]
+    assert "no credit" in app.client.failures(*QUEUE)[0].record.json()["options"]["traceback"]
     assert app.client.inspect("default").ids == 0  # they would take room for an hour
 
 

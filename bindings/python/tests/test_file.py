@@ -42,10 +42,10 @@ SOON = 0.05
 OPEN = """
 import sys
 from eventbroker import EventBroker, _exit
-broker = EventBroker.open(sys.argv[1], timeout=3600)
+broker = EventBroker.at(sys.argv[1], timeout=3600)
 """
 IDLE = """
-records = broker.consume("t", "g").__enter__()
+records = broker.consume("t", "g", order="partition").__enter__()
 record = next(iter(records))
 broker.serve("t", "h", id).wait_idle(None)
 print(flush=True)
@@ -63,7 +63,7 @@ while True:
 @pytest.fixture
 def broker(path: Path) -> Iterator[EventBroker]:
     """The topic t has one partition with the record a."""
-    with EventBroker.open(path, timeout=2 * HANG) as opened:
+    with EventBroker.at(path, timeout=2 * HANG) as opened:
         opened.create("t", 1)
         opened.publish("t", 0, "a")
         yield opened
@@ -71,7 +71,7 @@ def broker(path: Path) -> Iterator[EventBroker]:
 
 def open_indirect(path: Path, capacity: int | None = None, **options: Any) -> EventBroker:
     """Return a connection whose awaited sends all need an executor thread, as on a busy file."""
-    broker: EventBroker = EventBroker.open(path, capacity, **options)
+    broker: EventBroker = EventBroker.at(path, capacity=capacity, **options)
     broker._syncs = False  # so it omits SYNC_LATER, and the library refuses each direct send
     return broker
 
@@ -80,7 +80,7 @@ def open_hasty(path: Path) -> EventBroker:
     """Return a connection whose calls time out soon. On a busy machine, open itself may do so."""
     while True:
         with suppress(TimedOutError):
-            return EventBroker.open(path, timeout=SOON)
+            return EventBroker.at(path, timeout=SOON)
 
 
 @contextmanager
@@ -168,36 +168,37 @@ def interrupt(call: Callable[[], object]) -> None:
         signal.signal(signal.SIGINT, before)
 
 
-def test_aopen_passes_its_options_on(path: Path) -> None:
-    with asyncio.run(EventBroker.aopen(path, 1, binary=True, max_payload=1)) as broker:
+def test_aat_passes_its_options_on(path: Path) -> None:
+    with asyncio.run(EventBroker.aat(path, capacity=1, binary=True, max_payload=1)) as broker:
         broker.create("t", 1)
         assert broker.publish_many("t", [(0, b"a")] * 2) == [0, -1]
     with pytest.raises(ValueError, match="max_payload"):
-        EventBroker.open(path, max_payload=2)
+        EventBroker.at(path, max_payload=2)
     if TYPE_CHECKING:
         assert_type(broker, EventBroker[bytes])
-        assert_type(EventBroker.open(path), EventBroker[Any])
-        assert_type(EventBroker.open(path, binary=False), EventBroker[str])
+        assert_type(EventBroker.at(path), EventBroker[Any])
+        assert_type(EventBroker.at(path, binary=False), EventBroker[str])
 
 
 @pytest.mark.parametrize(
     ("name", "value", "error"),
     [
-        ("path", 5, TypeError),
-        ("path", None, ValueError),
-        ("path", BAD_NAME, ValueError),
-        ("capacity_per_partition", 0, ValueError),
+        ("address", 5, TypeError),
+        ("address", None, ValueError),
+        ("address", BAD_NAME, ValueError),
+        ("capacity", 0, ValueError),
         ("timeout", 0, ValueError),
         ("binary", 0, TypeError),
+        ("create", 0, TypeError),
         ("sync", "always", ValueError),
         ("sync", None, ValueError),
         ("sync", 2, TypeError),
     ],
 )
 def test_wrong_arguments(path: Path, name: str, value: object, error: type[Exception]) -> None:
-    arguments: dict[str, Any] = {"path": path, name: value}
+    arguments: dict[str, Any] = {"address": path, name: value}
     with pytest.raises(error, match=f"^invalid argument: {name}: "):
-        EventBroker.open(**arguments)
+        EventBroker.at(**arguments)
     assert not path.exists()
 
 
@@ -210,7 +211,7 @@ def test_a_warning_is_logged(
         broker.publish("t", 0, payload)
         copy.write_bytes(path.read_bytes().replace(payload.encode(), bytes(len(payload))))
         with suppress(DamagedError):  # on a busy machine, the call may be on the disk by now
-            EventBroker.open(copy).close()
+            EventBroker.at(copy).close()
         return caplog.records
 
     eventually(open_torn_copy)
@@ -226,22 +227,22 @@ def test_a_backup_whose_name_is_not_utf8(broker: EventBroker, tmp_path: Path) ->
     except OSError:
         pytest.skip("this file system takes only valid Unicode, as those of macOS and Wine do")
     asyncio.run(broker.abackup(name))
-    with EventBroker.open(os.fsdecode(name), create=False) as backup:
+    with EventBroker.at(os.fsdecode(name), create=False) as backup:
         assert backup.topics() == ["t"]
 
 
 def test_a_path_with_spaces_and_any_letters(tmp_path: Path) -> None:
     path = tmp_path / "Zürich Ж 日本 🙂.db"
-    with EventBroker.open(path) as broker:
+    with EventBroker.at(path) as broker:
         broker.create("t", 1)
     assert path.exists()
-    with EventBroker.open(bytes(path), create=False) as broker:
+    with EventBroker.at(bytes(path), create=False) as broker:
         assert broker.topics() == ["t"]
 
 
 def test_the_main_thread_needs_no_executor(path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delattr(background_call, "_find_executor")
-    with EventBroker.open(path) as broker:
+    with EventBroker.at(path) as broker:
         broker.create("t", 1)
         broker.send("t", "a", time=0)
         consumer = broker.topic("t").join("g", "m")
@@ -296,12 +297,12 @@ def test_the_accelerator_does_not_repeat_a_call_that_has_waited(
 
 def test_tasks_run_while_a_stopped_process_holds_the_lock(path: Path) -> None:
     async def main() -> None:
-        async with await EventBroker.aopen(path, timeout=2 * HANG) as broker:
+        async with await EventBroker.aat(path, timeout=2 * HANG) as broker:
             await broker.acreate("t", 1)
             consumer = await (await broker.atopic("t")).ajoin("g", "m")
             with locked(path), tracking_executors() as steps:
                 calls = (broker.asend("t", "a"), broker.apublish("t", 0, "a"), consumer.anext())
-                waiting = asyncio.gather(*calls, EventBroker.aopen(path, timeout=2 * HANG))
+                waiting = asyncio.gather(*calls, EventBroker.aat(path, timeout=2 * HANG))
                 await until_executors(steps, 3)  # apublish waits for asend
             *_, taken, other = await waiting
             other.close()

@@ -112,7 +112,7 @@ def test_a_loop_of_calls_starves_no_thread() -> None:
         check_other_threads_run(send_in_vain)
         with broker.consume("u", "g") as records:
             loop = iter(records)
-            check_other_threads_run(lambda: send_and_take("x" * no_wait.LARGE_COPY))
+            check_other_threads_run(lambda: send_and_take("x" * (no_wait.LARGE_COPY + 1)))
             check_other_threads_run(lambda: send_and_take("x"), interval=0.005)
 
 
@@ -178,7 +178,7 @@ def test_the_specified_calls_release_the_gil_for_a_file(
 ) -> None:
     for function in (short_call.event_publish, short_call.event_poll, short_call.event_ack):
         monkeypatch.delattr(function, "with_gil")
-    with EventBroker.open(path) as broker:
+    with EventBroker.at(path) as broker:
         broker.create("t", 1)
         broker.join("t", "g", "m")
         assert broker.publish("t", 0, "x") == 0
@@ -210,7 +210,7 @@ def check_waits_release_the_gil(broker: EventBroker, outage: AbstractContextMana
 
 @needs_ctypes
 def test_a_busy_file_holds_up_no_other_thread(path: Path) -> None:
-    with EventBroker.open(path, timeout=2 * HANG) as broker:
+    with EventBroker.at(path, timeout=2 * HANG) as broker:
         check_waits_release_the_gil(broker, locked(path))
 
 
@@ -223,7 +223,7 @@ def test_a_sync_holds_up_no_other_thread(
         broker.create("t", 1)
         borrowed = EventBroker.from_handle(broker.handle)  # it does not know of sync
         check_other_threads_run(lambda: borrowed.send("t", "x"))
-        monkeypatch.delattr(no_wait, "event_send_later")  # a try would be in vain
+        monkeypatch.delattr(no_wait, "event_send")  # a try would be in vain
         check_other_threads_run(lambda: broker.send("t", "x"))
 
 

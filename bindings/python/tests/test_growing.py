@@ -1,11 +1,11 @@
-"""Results get more fields, and programs that were written before keep working."""
+"""The results that can get more fields."""
 
 from __future__ import annotations
 
 import copy
 import pickle
 from struct import pack
-from typing import Any, get_type_hints
+from typing import Any
 
 import pytest
 
@@ -17,15 +17,16 @@ from eventbroker import (
     PendingRecord,
     Problem,
     RecordStatus,
-    TopicStatus,
+    TopicHistory,  # noqa: F401 - for eval
+    TopicStatus,  # noqa: F401
 )
 from eventbroker._values import results
 from eventbroker._values.result_reader import ResultReader
 
 RECORD = ConsumerRecord("t", 1, 2, "x", 3, 4)
-PENDING = PendingRecord(RECORD, "m", 0.5, None, reason="boom")
+PENDING = PendingRecord(record=RECORD, member="m", since=0.5, rests_until=None, reason="boom")
 BLOCKED = Blocked(by_bytes=1, by_batch=2, for_delays=3)
-STATUS = TopicStatus(1, 2, 3, 4, 5, 6, None, [], blocked=BLOCKED, ids=7)
+STATUS = results.read_topic_status(ResultReader(b""))._replace(blocked=BLOCKED, ids=7)
 PROBLEM = Problem(
     kind="stuck", topic="t", group="g", text="a", advice="b", records=1, reason="", record=PENDING
 )
@@ -49,24 +50,29 @@ def test_every_generated_type_is_public() -> None:
     assert [kind for kind in kinds if kind.__module__ == results.__name__] == []
 
 
-def test_a_later_field_is_no_item_of_the_tuple() -> None:
-    released = (RECORD, "m", 0.5, None)
-    assert (*PENDING,) == released
-    assert len({PENDING, released}) == 1
-    assert [*PENDING._asdict()] == [*get_type_hints(PendingRecord)] == [*PENDING._fields]
-    assert PENDING._fields == ("record", "member", "since", "rests_until")
-    match PENDING:
-        case PendingRecord(_, member, _, None, reason=reason):
-            assert (member, reason) == ("m", "boom")
-        case _:
-            pytest.fail("the pattern does not match")
-    assert PendingRecord(*released).reason == PendingRecord._make(released).reason == ""
+def test_all_fields_count(broker: EventBroker) -> None:
+    broker.create_group("t", "g")
+    before = broker.inspect("t")
+    assert before == broker.inspect("t")
+    broker.pause("t", "g")
+    assert before != broker.inspect("t")
+    for value in (before, before.groups[0], PENDING):
+        assert [*value._asdict()] == [*type(value).__annotations__]
+    assert PENDING._replace(reason="") != PENDING
+
+
+def test_a_result_is_no_tuple() -> None:
+    kind: Any = PendingRecord
+    with pytest.raises(TypeError, match="positional"):
+        kind(RECORD, "m", 0.5, None)
+    with pytest.raises(TypeError, match="not iterable"):
+        iter(kind(**PENDING._asdict()))
 
 
 def test_replace_keeps_or_changes_a_later_field() -> None:
     changed = STATUS._replace(sent=0, ids=8)
     assert (changed.sent, changed.ids, changed.blocked, STATUS.ids) == (0, 8, BLOCKED, 7)
-    assert repr(changed).endswith(f"groups=[], blocked={BLOCKED}, ids=8)")
+    assert f"groups=[], blocked={BLOCKED}, ids=8, " in repr(changed)
     assert BLOCKED._replace(by_batch=0)._asdict() == {"by_bytes": 1, "by_batch": 0, "for_delays": 3}
     assert BLOCKED._replace(by_batch=0) != BLOCKED
 
@@ -80,26 +86,6 @@ def test_a_result_is_immutable_and_its_copies_have_all_fields(value: Any, name: 
         setattr(value, name, 0)
     with pytest.raises(AttributeError):
         delattr(value, name)
-
-
-def test_a_subclass_of_a_released_tuple_can_have_attributes_with_any_name() -> None:
-    class Noted(TopicStatus):
-        note = ""
-
-        def history(self) -> str:  # type: ignore[override]
-            return repr(self)
-
-    status = Noted(*STATUS)
-    assert status._replace(sent=0).history().endswith("groups=[])")
-    status.note = "seen"
-    status.ids = 3
-    assert (status.note, status.ids) == ("seen", 3)
-
-
-@pytest.mark.parametrize("kind", [TopicStatus, PendingRecord])
-def test_a_serializer_finds_the_types_of_a_released_tuple(kind: Any) -> None:
-    assert (*kind.__annotations__,) == kind._fields
-    assert get_type_hints(kind.__new__).items() >= get_type_hints(kind).items()
 
 
 def test_a_constructor_names_the_wrong_field() -> None:

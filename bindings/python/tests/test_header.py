@@ -2,9 +2,13 @@
 
 from __future__ import annotations
 
-from typing import get_args
+from ctypes import sizeof
+from typing import Any, get_args
+
+import pytest
 
 import eventbroker
+from eventbroker._event import encoded_record
 from eventbroker._native import constants, ffi, structs
 from eventbroker._pubsub.pubsub import Dispatcher, Policy
 from eventbroker._values.argument import _MAX_SECONDS
@@ -30,3 +34,17 @@ def test_the_brokers_can_share_code() -> None:
     assert structs.MESSAGE_HEADER_LAYOUT.format == structs.EVENT_RECORD_LAYOUT.format
     assert constants.MESSAGE_DEFAULT_PAYLOAD == constants.EVENT_DEFAULT_PAYLOAD
     assert constants.PUBSUB_MAX_TIMEOUT == _MAX_SECONDS * 1000
+
+
+@pytest.mark.parametrize(
+    ("layout", "struct"),
+    [
+        (encoded_record.HEADER_LAYOUT, structs.EventHeader),
+        (encoded_record.OPTIONS_LAYOUT, structs.EventSendOptions),
+        (encoded_record.RECORD_LAYOUT, structs.EventProducerRecord),
+    ],
+)
+def test_the_packed_structs_have_the_layouts_of_the_header(layout: Any, struct: Any) -> None:
+    values = tuple(range(1, len(struct._fields_) + 1))
+    assert layout.size == sizeof(struct)
+    assert layout.unpack(struct(*values)) == values

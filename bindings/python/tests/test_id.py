@@ -104,29 +104,6 @@ def test_a_producer_record_without_options_is_a_plain_tuple() -> None:
     assert (*record._asdict(),) == record._fields
 
 
-@pytest.mark.parametrize("name", ["id", "delay", "not_before", "latest"])
-def test_a_subclass_keeps_its_attribute(broker: EventBroker, name: str) -> None:
-    class Order(ProducerRecord[str]):
-        pass
-
-    order = Order("x", partition=0)
-    setattr(order, name, "its own")
-    assert getattr(order, name) == "its own"
-    assert broker.send_many("t", [order, order]) == [(0, 0), (0, 1)]
-
-
-@pytest.mark.parametrize("given", [{}, {"id": "a"}])
-def test_an_override_of_asend_needs_no_later_option(given: dict[str, Any]) -> None:
-    class Traced(EventBroker):
-        async def asend(self, topic: str, payload: str, **options: Any) -> Position:  # type: ignore[override]
-            assert {"id", "latest"} & {*options} == {*given}
-            return await super().asend(topic, payload, **options)
-
-    with Traced(1) as broker:
-        broker.create("t", 1)
-        assert asyncio.run(broker.topic("t").asend("x", **given)) == (0, 0)
-
-
 @pytest.mark.parametrize("name", ["", "é", "12345678", "x" * 256])
 def test_an_id_is_text_in_a_binary_broker(name: str) -> None:
     with EventBroker(5, binary=True) as broker:

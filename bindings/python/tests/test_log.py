@@ -27,14 +27,17 @@ DAMAGE = "a damaged block holds up a partition: error="
 
 
 @pytest.fixture
-def damaged(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+def damaged(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
+) -> Path:
     """A file whose only record is damaged. Its name must not be taken for a format."""
     monkeypatch.setattr(broker_log, "_THREAD_TIMEOUT", HANG)
     path = tmp_path / "%s{0}.db"
-    path.touch()  # otherwise open would take the name for a variable that was not expanded
-    with EventBroker.open(path) as broker:
+    path.touch()  # otherwise at would take the name for a variable that was not expanded
+    with EventBroker.at(path) as broker:
         broker.create("t", 1)
         broker.send("t", "intact")
+    caplog.clear()
     path.write_bytes(path.read_bytes().replace(b"intact", b"broken"))
     return path
 
@@ -43,10 +46,6 @@ def meet_damage(broker: EventBroker) -> None:
     broker.join("t", "g", "m")
     with pytest.raises(DamagedError):
         broker.poll("t", "g", "m", 1)
-
-
-def log_threads() -> set[threading.Thread]:
-    return {*broker_log._threads.values()}
 
 
 def test_an_entry_needs_no_further_call_and_holds_up_none(
@@ -60,7 +59,7 @@ def test_an_entry_needs_no_further_call_and_holds_up_none(
     monkeypatch.setattr(logging.getLogger("eventbroker"), "filters", slow_filters)
 
     async def main() -> None:
-        async with await EventBroker.aopen(damaged) as broker:
+        async with await EventBroker.aat(damaged) as broker:
             meet_damage(broker)  # on the thread of the event loop
             has_returned.set()
             eventually(lambda: caplog.records)
@@ -73,15 +72,12 @@ def test_an_entry_needs_no_further_call_and_holds_up_none(
     assert capfd.readouterr().err == ""
 
 
-def test_close_returns_after_its_entry_and_the_thread(
+def test_all_brokers_share_a_thread_for_which_close_waits(
     damaged: Path, caplog: pytest.LogCaptureFixture, capfd: pytest.CaptureFixture[str]
 ) -> None:
-    EventBroker(1).close()  # starts the thread that all brokers in memory share
-    before = log_threads()
-    with EventBroker(1), EventBroker.open(damaged) as broker:
-        [thread] = log_threads() - before
+    with EventBroker(1), PubSub(), EventBroker.at(damaged) as broker:
+        assert len(broker_log._running) == 1
         meet_damage(broker)
-    assert not thread.is_alive()
     [entry] = caplog.records
     assert entry.message.startswith(DAMAGE)
     assert capfd.readouterr().err == ""
@@ -98,7 +94,7 @@ def test_without_a_thread_only_close_reaches_the_logger(
 
     broker_log.end()
     monkeypatch.setattr(threading.Thread, "start", refuse)
-    with EventBroker.open(damaged) as broker, EventBroker.at("memory:") as in_memory:
+    with EventBroker.at(damaged) as broker, EventBroker.at("memory:") as in_memory:
         meet_damage(broker)
         assert capfd.readouterr().err.startswith(f"eventbroker: {DAMAGE}")
         in_memory.create("t", groups=["g"])
@@ -107,8 +103,33 @@ def test_without_a_thread_only_close_reaches_the_logger(
     assert entry.message.startswith("records were not handled")
 
 
+def test_opening_returns_after_its_warning(
+    path: Path, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    opened: list[EventBroker] = []
+    has_entry = threading.Event()
+    may_log = threading.Event()
+
+    def hold(_: logging.LogRecord) -> bool:
+        has_entry.set()
+        return may_log.wait(HANG)
+
+    monkeypatch.setattr(broker_log, "_THREAD_TIMEOUT", HANG)
+    monkeypatch.setattr(logging.getLogger("eventbroker"), "filters", [hold])
+    opener = threading.Thread(target=lambda: opened.append(EventBroker.at(path)))
+    opener.start()
+    assert has_entry.wait(HANG)
+    eventually(lambda: "flush" in functions_of(opener.ident)[:1] or opened)
+    has_waited = not opened
+    may_log.set()
+    opener.join()
+    opened[0].close()
+    assert has_waited
+    assert "created a new file" in caplog.text
+
+
 def test_a_log_handler_may_close_the_broker(damaged: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    broker = EventBroker.open(damaged)
+    broker = EventBroker.at(damaged)
     has_returned = threading.Event()
 
     def close(_: logging.LogRecord) -> None:
@@ -159,7 +180,7 @@ def test_a_loop_in_memory_logs_many_dead_letters_of_an_operator(
 def close_while_the_logger_has_an_entry(
     close: Callable[[], object], cause_entry: Callable[[], object], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Check that close waits for the shared thread."""
+    """Check that close waits for the thread of the log."""
     has_entry = threading.Event()
     may_log = threading.Event()
 
@@ -227,7 +248,7 @@ from eventbroker import *
 from eventbroker._calls import broker_log
 broker_log._THREAD_TIMEOUT = {HANG}
 logging.basicConfig(stream=sys.stdout, format="%(levelname)s %(message).15s")
-broker = EventBroker.open({str(path)!r})
+broker = EventBroker.at({str(path)!r})
 broker.join("t", "g", "m")
 try: broker.poll("t", "g", "m", 1)
 except DamagedError: pass
@@ -245,7 +266,8 @@ interpreter = create("legacy")
 run(interpreter, {program_for(damaged)!r} + LAST)
 interpreters.destroy(interpreter)
 """)
-    assert (done.stdout, done.stderr, done.returncode) == ("ERROR a damaged block\n", "", 0)
+    assert (done.stdout, done.returncode) == ("", 0)
+    assert done.stderr.startswith(f"eventbroker: {DAMAGE}")  # it must not take the process's queue
 
 
 def test_an_open_file_changes_neither_threads_nor_loggers(
@@ -255,12 +277,13 @@ def test_an_open_file_changes_neither_threads_nor_loggers(
     done = run_python(f"""
 import logging.config, threading
 from eventbroker import *
-broker = EventBroker.open({str(path)!r})
+broker = EventBroker.at({str(path)!r})
 print(threading.active_count(), len(threading.enumerate()))
 logging.config.dictConfig(dict(version=1))
 print(logging.getLogger("eventbroker").disabled)
 """)
-    assert (done.stdout, done.stderr, done.returncode) == ("1 1\nFalse\n", "", 0)
+    assert (done.stdout, done.returncode) == ("1 1\nFalse\n", 0)
+    assert done.stderr.startswith("created a new file")
 
 
 @pytest.mark.parametrize("install", ["settrace", "setprofile"])
@@ -274,20 +297,20 @@ def trace(*_):
     threading.current_thread()
     return trace
 threading.{install}(trace)
-broker = EventBroker.open({str(path)!r})
+broker = EventBroker.at({str(path)!r})
 print([thread.name for thread in threading.enumerate()])
 """)
     assert (done.stdout, done.returncode) == ("['MainThread']\n", 0)
 
 
 @needs_unix("sigwait")
-def test_the_thread_leaves_signals_to_the_program(path: Path, run_python: RunPython) -> None:
-    done = run_python(f"""
+def test_the_thread_leaves_signals_to_the_program(run_python: RunPython) -> None:
+    done = run_python("""
 import signal, threading
 from eventbroker import *
 from eventbroker._calls import broker_log
-broker = EventBroker.open({str(path)!r})
-[thread] = broker_log._threads.values()
+broker = EventBroker(1)
+[thread] = broker_log._running
 signal.pthread_kill(thread.ident, signal.SIGTERM)  # ends the process, unless the thread blocks it
 broker.close()
 print(signal.pthread_sigmask(signal.SIG_BLOCK, ()))

@@ -122,7 +122,7 @@ def test_payloads_of_every_length() -> None:
         found = consumer.next((), 64, 0).records
         assert [record.payload for record in found] == payloads
         assert consumer.next([record.reject() for record in found], 0).settled == [1] * 64
-        assert broker.dead_letters("t", "g") == found
+        assert [failure.record for failure in broker.failures("t", "g")] == found
         assert broker.discard("t", "g", []) == 0
 
 

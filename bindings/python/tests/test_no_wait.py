@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 
 @pytest.fixture
 def broker(path: Path) -> Iterator[EventBroker]:
-    with EventBroker.open(path, timeout=2 * HANG) as opened:
+    with EventBroker.at(path, timeout=2 * HANG) as opened:
         opened.create("t", 1)
         yield opened
 
@@ -64,7 +64,7 @@ def test_a_record_needs_no_executor(broker: EventBroker, repeat: Any) -> None:
 
 @pytest.mark.parametrize("repeat", [by_aserve, by_loop])
 def test_an_executor_waits_for_the_sync_of_each_acknowledgement(path: Path, repeat: Any) -> None:
-    with EventBroker.open(path, sync=True) as broker:
+    with EventBroker.at(path, sync=True) as broker:
         broker.create("t", 1)
         assert count_direct_calls(broker, repeat) == 0
 
@@ -106,7 +106,7 @@ def test_a_send_whose_time_is_over_waits_for_no_more_turns(path: Path) -> None:
             steps.append("turn")
         await task
 
-    with EventBroker.open(path, 1) as broker:
+    with EventBroker.at(path, capacity=1) as broker:
         broker.create("t", 1)
         broker.create_group("t", "g")
         broker.send("t", "a")
@@ -166,7 +166,7 @@ def test_a_stopped_process_holds_up_no_other_task_or_thread(
 
 
 def test_a_record_that_cannot_be_read_is_given_back(path: Path) -> None:
-    with EventBroker.open(path, binary=True) as owner:
+    with EventBroker.at(path, binary=True) as owner:
         owner.create("t", 1)
         owner.send("t", b"\xff")
         with EventBroker.from_handle(owner.handle).consume("t", "g") as records:

@@ -17,30 +17,12 @@ def assert_fields(struct: Any, expected: dict[str, Any]) -> None:
     assert {name: getattr(struct, name) for name in expected} == expected
 
 
-@pytest.mark.parametrize(
-    ("options", "expected"),
-    [
-        ({}, {"sync": constants.SYNC_SENDS, "timeout": 30_000}),
-        ({"sync": True, "timeout": 2.5}, {"sync": 1, "timeout": 2500}),
-        ({"sync": "sends"}, {"sync": constants.SYNC_SENDS}),
-        ({"sync": False}, {"sync": constants.OFF}),
-    ],
-)
-def test_open(options: dict[str, Any], expected: dict[str, Any], tmp_path: Path) -> None:
-    with intercept("event_open") as call:
-        EventBroker.open(tmp_path / "orders.db", **options)
-    assert_fields(call[3], expected)
-    with intercept("event_open") as call:
-        asyncio.run(EventBroker.aopen(tmp_path / "orders.db", **options))
-    assert_fields(call[3], expected)
-
-
 @pytest.mark.parametrize("method", ["serve", "aserve"])
 @pytest.mark.parametrize("options", [{}, {"prefetch": 7}])
 def test_prefetch(broker: EventBroker, method: str, options: dict[str, int]) -> None:
     with intercept("event_service") as call:
         getattr(broker, method)("t", "g", id, **options)
-    assert call[6].prefetch == options.get("prefetch", 0)
+    assert call[6].prefetch == options.get("prefetch", constants.OFF)
 
 
 LIMITS = {"max_payload": 11, "binary": True, "kafka_limits": True, "max_bytes": 12}
@@ -58,7 +40,8 @@ AT = [
     ({}, {"capacity_per_partition": 0, "binary": 0, "timeout": 30_000, "lease": 10_000}),
     ({}, {"sync": constants.SYNC_SENDS}),
     ({"binary": False, "sync": False}, {"binary": constants.OFF, "sync": constants.OFF}),
-    ({"sync": True}, {"sync": 1}),
+    ({"sync": True}, {"sync": 1, "no_create": 0}),
+    ({"sync": "sends", "create": False}, {"sync": constants.SYNC_SENDS, "no_create": 1}),
     *CONNECT[2:],
 ]
 
@@ -75,24 +58,18 @@ def test_at(options: Any, expected: Any) -> None:
 
 @pytest.mark.parametrize(("options", "expected"), CONNECT)
 @pytest.mark.parametrize("is_async", [False, True])
-@pytest.mark.parametrize(
-    ("kind", "system", "limit"),
-    [(EventBroker, "event", "capacity"), (MessageBroker, "message", "max_attempts")],
-)
-def test_connect(
-    kind: Any, system: str, limit: str, is_async: bool, options: Any, expected: Any
-) -> None:
+def test_connect(is_async: bool, options: Any, expected: Any) -> None:
     def connect(**given: Any) -> list[Any]:
         with intercept(new, existing) as call:
             if is_async:
-                asyncio.run(kind.aconnect("url", name="shop", **given))
+                asyncio.run(MessageBroker.aconnect("url", name="shop", **given))
             else:
-                kind.connect("url", name="shop", **given)
+                MessageBroker.connect("url", name="shop", **given)
         return call
 
-    new = f"{system}_connect"
-    existing = f"{system}_connect_existing"
-    call = connect(**options, **{limit: 7})
+    new = "message_connect"
+    existing = "message_connect_existing"
+    call = connect(**options, max_attempts=7)
     assert call[:6] == [new, b"url", 3, b"shop", 4, 7]
     assert_fields(call[6], expected)
     call = connect(**options)
@@ -136,7 +113,7 @@ def test_subscriber(options: dict[str, Any], expected: dict[str, Any]) -> None:
     [("failures_after", [], [0, 100]), ("pending", [], [100]), ("peek", [1], [1, 0, 100])],
 )
 def test_pages(broker: EventBroker, method: str, given: list[int], expected: list[int]) -> None:
-    with intercept(f"event_{method}", "event_pending_frames") as call:
+    with intercept("event_failures_after", "event_pending_frames", "event_peek") as call:
         getattr(broker, method)("t", "g", *given)
     assert call[6:-2] == expected  # between the names and the buffer
 

@@ -46,7 +46,9 @@ def open_broker(request: pytest.FixtureRequest, path: Path) -> Open:
         return partial(EventBroker, kafka_limits=True)
     if request.param == "indirect":
         return partial(open_indirect, path)
-    return partial(EventBroker.open, path, sync=request.param)
+    return lambda capacity, **more: EventBroker.at(
+        path, capacity=capacity, sync=request.param, **more
+    )
 
 
 @pytest.fixture
@@ -287,7 +289,7 @@ def test_order(open_broker: Open, check: Callable[[Open], None]) -> None:
 
 
 def test_beside_a_busy_writer(path: Path) -> None:
-    with EventBroker.open(path) as broker, running(BUSY, path):
+    with EventBroker.at(path) as broker, running(BUSY, path):
         broker.create("t", 4)
         send_to_keys(broker, 2000)
 
@@ -327,6 +329,47 @@ async def start_behind_a_call(*calls: Awaitable[Any]) -> list[asyncio.Task[Any]]
         tasks = [*map(asyncio.ensure_future, calls)]
         await gate.until_reached()
     return tasks
+
+
+@pytest.mark.parametrize("kinds", ["s", "m", "ssmm"])
+@pytest.mark.parametrize("mutable", [False, True])
+def test_a_queued_send_keeps_its_arguments(path: Path, kinds: str, mutable: bool) -> None:
+    """The library reads them later on another thread, when the caller has changed or freed them."""
+    size = 200
+    given: list[Any] = []
+
+    def make(letter: str) -> Any:
+        data = letter.encode() * size
+        if not mutable:
+            return data
+        given.append(bytearray(data))
+        return given[-1]
+
+    def start(kind: str) -> Awaitable[Any]:
+        given.append(headers := {"n" * size: make("v")})
+        if kind == "s":
+            return broker.asend("t", make("p"), key=make("k"), headers=headers)
+        given.append(records := [ProducerRecord(make("p"), make("k"), headers)])
+        return broker.asend_many("t", records)
+
+    async def main() -> None:
+        with gate_before(RecordSending, "_begin") as gate:
+            tasks = [*map(asyncio.ensure_future, [broker.asend("t", b""), *map(start, kinds)])]
+            await gate.until_reached()
+            [queue] = [reference() for reference in send_queues.values()]
+            while queue and len(queue._present) < len(tasks):
+                await asyncio.sleep(0)
+            for container in given:
+                container.clear()
+            given.extend(b"?" * size for _ in range(1000))  # takes the memory that was freed
+        await asyncio.gather(*tasks)
+
+    broker: EventBroker[Any]
+    with open_indirect(path, binary=True) as broker:
+        broker.create("t", 1)
+        asyncio.run(main())
+        found = [(one.payload, one.key, one.headers) for one in broker.peek("t", "", 0, 1)]
+    assert found == [(b"p" * size, b"k" * size, (("n" * size, b"v" * size),))] * len(kinds)
 
 
 def test_a_full_partition_holds_up_no_other(path: Path) -> None:
@@ -492,7 +535,7 @@ def test_an_override_of_publish_gets_each_record(path: Path) -> None:
         def publish(self, topic: str, partition: int, payload: str) -> int:
             return super().publish(topic, partition, payload.upper())
 
-    with Loud.open(path) as broker:
+    with Loud.at(path) as broker:
         broker.create("t", 1)
         assert begin_all(broker.apublish("t", 0, text) for text in "abc") == [0, 1, 2]
         assert read_payloads(broker) == [*"ABC"]
@@ -514,6 +557,6 @@ def test_a_send_need_not_wait_for_the_loop_to_notice_a_returned_call(
         return not has_loop_run
 
     monkeypatch.setattr(this_thread.budget, "end", inf)
-    with EventBroker.open(path, sync=False) as broker:
+    with EventBroker.at(path, sync=False) as broker:
         broker.create("t", 1)
         eventually(lambda: asyncio.run(is_direct()))  # a slow disk refuses a direct call

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 import pytest
 
 import eventbroker
+from eventbroker import EventBroker
 
 if TYPE_CHECKING:
     import subprocess
@@ -61,7 +62,10 @@ AWAIT_STOP = "eventually(lambda: abi.event_sender_wait(sender, 0) == CLOSED)\n"
 
 def open_broker(home: str, folder: Path) -> str:
     path = str(folder / "orders.db")
-    return "EventBroker(1)" if home == "memory" else f"EventBroker.open({path!r}, 1)"
+    if home == "memory":
+        return "EventBroker(1)"
+    EventBroker.at(path, capacity=1).close()  # otherwise the program would warn of the new file
+    return f"EventBroker.at({path!r})"
 
 
 @pytest.mark.parametrize("home", ["memory", "file"])

@@ -29,8 +29,9 @@ RELEASES = [
     "a5c96e73",
 ]
 
-# DeadLetter and Letter have more fields than in this release.
+# DeadLetter has more fields than in this release.
 LONGER_REPRS = {("cb97c13", "eventbroker.DeadLetter"), ("cb97c13", "eventbroker.Letter")}
+FORMER_TUPLES = {"eventbroker.GroupStatus", "eventbroker.PendingRecord", "eventbroker.TopicStatus"}
 
 
 @pytest.mark.parametrize("release", RELEASES)
@@ -45,10 +46,15 @@ def test_values_of_a_release_load(release: str) -> None:
         kind = type(value)
         if attributes.get("duplicate") == "True":  # its class is private
             [kind] = kind.__bases__
-        assert kind is pkgutil.resolve_name(name)
-        assert f"{kind.__module__}.{kind.__qualname__}" == name
+        current = name.replace(".Letter", ".DeadLetter")
+        shown = re.sub("^Letter", "DeadLetter", shown)  # noqa: PLW2901
+        assert kind is pkgutil.resolve_name(current)
+        assert f"{kind.__module__}.{kind.__qualname__}" == current
         assert {field: repr(getattr(value, field)) for field in attributes} == attributes
-        assert repr(value) == shown or (release, name) in LONGER_REPRS
+        if name in FORMER_TUPLES:  # the fields that the release lacked have their defaults
+            assert repr(value).startswith(shown.removesuffix(")"))
+        else:
+            assert repr(value) == shown or (release, name) in LONGER_REPRS
 
 
 def test_a_value_loads_before_the_package_is_imported(

@@ -389,7 +389,7 @@ def test_only_the_record_with_the_result_fails(broker: EventBroker, how: str) ->
         return None
 
     assert handle_all(broker, how, handle) == [FALSE]
-    assert broker.dead_letters("t", "g")[0].payload == "b"
+    assert broker.failures("t", "g")[0].record.payload == "b"
 
 
 @in_each_service

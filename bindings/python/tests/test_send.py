@@ -42,7 +42,7 @@ def test_every_reader_gets_the_attributes(broker: EventBroker) -> None:
     [record], _ = consumer.next()
     assert attributes_of(record) == sent
     consumer.next([record.reject()], 0)
-    [letter] = broker.dead_letters("t", "g")
+    letter = broker.failures("t", "g")[0].record
     assert letter == record
     assert attributes_of(letter) == sent
     seen: list[Any] = []

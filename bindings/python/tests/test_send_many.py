@@ -45,7 +45,7 @@ def test_payloads_and_records_can_be_mixed(kind: Any, binary: Any) -> None:
 
 
 def test_long_records() -> None:
-    """They exceed the buffers of the accelerator."""
+    """They are sent without the GIL."""
     long = "x" * 50_000
     with EventBroker(10, max_payload=100_000) as broker:
         broker.create("t", 1)
@@ -53,6 +53,17 @@ def test_long_records() -> None:
         broker.send_many("t", [ProducerRecord(long, long), "b"])
         found = [record[:2] for record in stored(broker)]
     assert found == [("a", None), (long * 2, None), (long, None), (long, long), ("b", None)]
+
+
+@pytest.mark.parametrize("count", [64, 65])
+def test_many_headers(count: int) -> None:
+    """The accelerator has room for 64."""
+    headers = tuple((str(n), str(-n)) for n in range(count))
+    with EventBroker(2, max_payload=10_000) as broker:
+        broker.create("t", 1)
+        broker.send("t", "a", headers=headers)
+        broker.send_many("t", [ProducerRecord("b", headers=headers)])
+        assert [record[2] for record in stored(broker)] == [headers] * 2
 
 
 WRONG: list[tuple[Any, type[Exception], str]] = [
@@ -106,9 +117,7 @@ def test_a_wrong_timeout_publishes_nothing(broker: EventBroker) -> None:
 def almost_full(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[EventBroker]:
     """A broker whose topic t has room for one record, because the group g is behind."""
     with (
-        EventBroker.open(tmp_path / "db", capacity_per_partition=2)
-        if request.param == "file"
-        else EventBroker(2)
+        EventBroker.at(tmp_path / "db", capacity=2) if request.param == "file" else EventBroker(2)
     ) as broker:
         broker.create("t", 1)
         broker.join("t", "g", "m")

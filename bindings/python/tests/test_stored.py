@@ -16,10 +16,10 @@ if TYPE_CHECKING:
 
 
 def test_create_logs_other_partitions(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
-    with EventBroker.open(tmp_path / "broker.db") as broker:
+    with EventBroker.at(tmp_path / "broker.db") as broker:
         assert [broker.create("t", count) for count in (2, 2, 12, 12)] == [True] + 3 * [False]
         assert not asyncio.run(broker.acreate("t", 3))
-    first, second = caplog.records
+    _created, first, second = caplog.records
     assert (first.name, first.levelname) == ("eventbroker", "WARNING")
     assert "topic=t partitions=2 wanted=12 " in first.message
     assert "wanted=3 " in second.message
@@ -44,7 +44,7 @@ sending.wait_for_room = lambda *_, **__: print(flush=True) or time.sleep(3600)
 @pytest.mark.parametrize("call", ["send('t', 'late'", "send_many('t', ['late']"])
 def test_the_file_knows_the_timeout_of_a_send(tmp_path: Path, call: str) -> None:
     path = tmp_path / "broker.db"
-    with EventBroker.open(path, capacity_per_partition=1) as broker:
+    with EventBroker.at(path, capacity=1) as broker:
         broker.create("t", 1)
         broker.create_group("t", "g")
         broker.publish("t", 0, "first")

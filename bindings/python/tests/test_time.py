@@ -21,6 +21,7 @@ from eventbroker import (
     accelerated,
 )
 from eventbroker._native import abi
+from eventbroker._native.structs import EventSendOptions
 
 if TYPE_CHECKING:
     import subprocess
@@ -46,9 +47,10 @@ def test_the_times_of_a_record(broker: EventBroker) -> None:
 
 def test_a_delay_is_rounded_up(broker: EventBroker) -> None:
     delay = timedelta(days=3, microseconds=1)
-    with intercept("event_send_later") as call:  # the accelerator leaves a wrong topic to Python
+    with intercept("event_send") as call:  # the accelerator leaves a wrong topic to Python
         broker.send("missing", "x", delay=delay)
-    assert call[9:11] == [3 * 86_400_000 + 1, 0]
+    options = EventSendOptions.from_buffer_copy(call[6])
+    assert (options.delay_ms, options.not_before_ms) == (3 * 86_400_000 + 1, 0)
 
 
 @pytest.mark.skipif(not accelerated, reason="the accelerator is not in use")
@@ -56,7 +58,7 @@ def test_a_delay_is_rounded_up(broker: EventBroker) -> None:
 def test_the_accelerator_sends_what_python_has_converted(
     given: Any, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(abi, "event_send_later", None)
+    monkeypatch.setattr(abi, "event_send", None)
     with EventBroker(5) as broker:
         broker.create("t", 1)
         assert broker.send("t", **given) == (0, 0)
@@ -115,7 +117,7 @@ def test_every_wait_ends(broker: EventBroker) -> None:
 
 
 def test_an_awaited_send_waits_for_room_in_a_file(path: Path) -> None:
-    with EventBroker.open(path, 1) as broker:
+    with EventBroker.at(path, capacity=1) as broker:
         broker.create("t", 1)
         broker.send("t", "x")
         with pytest.raises(FullError):
@@ -131,14 +133,21 @@ def test_options(broker: EventBroker, path: Path) -> None:
     with intercept("event_join_with") as call:
         broker.join_with("t", "g", "m", hand_over=LONG)
     assert call[8].hand_over_ms == 2500
-    with intercept("event_connect_existing") as call:
-        EventBroker.connect("url", name="shop", timeout=LONG, lease=2 * LONG)
-    assert (call[5].timeout, call[5].lease) == (2500, 5000)
+    with intercept("event_at") as call:
+        EventBroker.at(path, timeout=LONG, lease=2 * LONG)
+    assert (call[3].timeout, call[3].lease) == (2500, 5000)
     with intercept("pubsub_new") as call:
         PubSub(handler_timeout=LONG, block_timeout=2 * LONG)
     assert (call[1].handler_timeout, call[1].block_timeout) == (2500, 5000)
     with pytest.raises(ValueError, match="timeout: must be more than 0"):
-        EventBroker.open(path, timeout=timedelta())
+        EventBroker.at(path, timeout=timedelta())
+
+
+@pytest.mark.parametrize("name", ["backoff", "max_backoff", "handler_timeout", "retry_for", "wait"])
+def test_an_option_below_a_millisecond_is_refused(broker: EventBroker, name: str) -> None:
+    options: dict[str, Any] = {name: timedelta(microseconds=999)}
+    with pytest.raises(ValueError, match=f"^invalid argument: {name}: 0.000999 is "):
+        broker.serve_batches("t", "g", id, **options)
 
 
 def test_the_package_does_not_import_datetime(

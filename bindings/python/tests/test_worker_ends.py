@@ -144,5 +144,5 @@ def test_the_others_run_together_when_the_killer_is_found(tmp_path: Path) -> Non
         eventually(is_idle)
     assert start(KILLER, address, "99").returncode == 0
     with EventBroker.at(address) as broker:
-        assert [letter.payload for letter in broker.dead_letters("jobs", "g")] == ["bad"]
+        assert [one.record.payload for one in broker.failures("jobs", "g")] == ["bad"]
         assert broker.inspect("jobs").groups[0].acknowledged == 99

@@ -68,7 +68,7 @@ def read_attributes(value: Any) -> dict[str, object]:
     if dataclasses.is_dataclass(value):
         return {field.name: repr(getattr(value, field.name)) for field in dataclasses.fields(value)}
     fields = value._asdict() if hasattr(value, "_asdict") else ()
-    names = (*fields, *getattr(value, "_later_fields", ()), *PROPERTIES, *PROPERTIES_OF_IDS)
+    names = (*fields, *PROPERTIES, *PROPERTIES_OF_IDS)
     return {name: repr(getattr(value, name)) for name in names if hasattr(value, name)}
 
 
