@@ -16,6 +16,8 @@ from typing import Any, NoReturn
 
 from forms import sleep
 
+from eventbroker._calls.broker_log import flush
+
 WAIT_TIMEOUT = 8  # seconds after which a wait of the adapter gives up
 IN_VAIN = "the adapter has waited in vain"
 
@@ -42,6 +44,18 @@ async def wait_for_items(items: list[Any], count: int) -> list[Any]:
     """Wait until the list has that many items, and return all of them."""
     await wait_for(lambda: len(items) >= count)
     return items[:]
+
+
+async def read(count: int) -> list[str]:
+    """Return the entries so far, and wait until there are that many."""
+    flush()
+    return await wait_for_items(entries, count)
+
+
+def clear() -> None:
+    """Drop the entries of earlier cases."""
+    flush()
+    entries.clear()
 
 
 class Collector(logging.Handler):

@@ -8,20 +8,16 @@ PROTOCOL_NAMES = {"seconds": "duration"}
 
 
 def can_grow(value: Any) -> bool:
-    """Report whether the value is a history, or a result with fields beside a tuple's items."""
-    if not isinstance(value, tuple):
-        return hasattr(value, "_asdict")
-    later_fields = getattr(type(value).__new__, "__kwdefaults__", None)
-    return isinstance(value, TopicHistory) or bool(later_fields)
+    """Report whether the value is a history, or a result that is no tuple."""
+    is_tuple = isinstance(value, tuple)
+    return isinstance(value, TopicHistory) or (hasattr(value, "_asdict") and not is_tuple)
 
 
 def fields_of(result: Any) -> dict[str, Any]:
-    """Return all fields of a result, also those beside a tuple's items."""
-    declaration = type(result).__new__ if isinstance(result, tuple) else type(result)
+    """Return all fields of a result."""
     return {
         PROTOCOL_NAMES.get(name, name): convert(getattr(result, name), annotation)
-        for name, annotation in declaration.__annotations__.items()
-        if name != "return"
+        for name, annotation in type(result).__annotations__.items()
     }
 
 

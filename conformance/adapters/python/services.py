@@ -176,11 +176,11 @@ class Steps:
         ]
 
     async def redeliver_all(self, topic: str, group: str, source: str) -> Any:
-        letters = await self._invoke(source, topic, group)
+        letters = await self._list_letters(topic, group, source)
         return await self._invoke("redeliver", topic, group, letters)
 
     async def discard_all(self, topic: str, group: str, source: str) -> Any:
-        letters = await self._invoke(source, topic, group)
+        letters = await self._list_letters(topic, group, source)
         return await self._invoke("discard", topic, group, letters)
 
     async def handled(self, name: str) -> list[Any]:
@@ -214,7 +214,7 @@ class Steps:
         return await log.wait_for_items(self._case.notes[name], count)
 
     async def log(self, count: int) -> list[str]:
-        return await log.wait_for_items(log.entries, count)
+        return await log.read(count)
 
     async def settle(self, outcome: str, backoff: int, reason: str | None = None) -> Any:
         has_backoff = outcome == "retry" or (outcome == "release" and backoff != 0)
@@ -265,6 +265,10 @@ class Steps:
 
     async def _invoke(self, operation: str, *arguments: Any, **options: Any) -> Any:
         return await forms.invoke(self._case.broker, operation, *arguments, **options)
+
+    async def _list_letters(self, topic: str, group: str, source: str) -> Any:
+        failures = await self._invoke("failures", topic, group)
+        return failures if source == "failures" else [failure.record for failure in failures]
 
     async def _service(self, name: str) -> Any:
         await require(lambda: name in self._case.services)

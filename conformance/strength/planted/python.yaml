@@ -6,31 +6,15 @@ bindings/python/src/eventbroker/_event/event_broker.py:
   - {what: at drops max_payload, after: 'stored = (', at: '«max_payload»', to: None}
   - {what: at drops binary, after: 'stored = (', at: '«binary»', to: None}
   - {what: at drops max_bytes, after: 'stored = (', at: '«max_bytes»', to: None}
-  - {what: at lacks sync by default, at: 'None, sync: Sync = «"sends"»', to: 'False', test: tests/test_options.py::test_at}
+  - {what: at lacks sync by default, at: 'sync: Sync = «"sends"»', to: 'False', test: tests/test_options.py::test_at}
   - {what: at has a short timeout by default, at: 'Duration = «30», lease', to: '3', test: tests/test_options.py::test_at}
   - {what: at has a short lease by default, at: 'lease: Duration = «10»', to: '3', test: tests/test_options.py::test_at}
   - {what: at has no executor thread for a cluster, at: '«b"://" in data»', to: 'False', test: tests/test_at.py::test_only_a_cluster_needs_an_executor_for_ctrl_c}
   - {what: async at drops binary, at: '**options, binary=«binary»', to: None, test: tests/test_options.py::test_at}
   - {what: async at drops options, at: '**«options», binary=binary', to: '{}', test: tests/test_options.py::test_at}
-  - {what: reopen drops capacity_per_partition, at: 'kept = («capacity_per_partition»,', to: None, on: python-file}
-  - {what: reopen drops max_payload, after: 'kept = (', at: '«max_payload»', to: None, on: python-file}
-  - {what: reopen drops binary, after: 'kept = (', at: '«binary»', to: None, on: python-file}
-  - {what: reopen drops kafka_limits, after: 'kept = (', at: '«kafka_limits»', to: None, on: python-file}
-  - {what: reopen drops max_bytes, after: 'kept = (', at: '«max_bytes»', to: None, on: python-file}
-  - {what: reopen drops create, at: '*kept, «create»', to: 'True', on: python-file}
-  - {what: reopen creates no file by default, at: 'create: bool = «True»', to: 'False', on: python-file}
-  - {what: reopen drops sync, at: '*kept, create, «sync»', to: 'False', test: tests/test_options.py::test_open}
-  - {what: reopen lacks sync by default, at: 'True, sync: Sync = «"sends"»', to: 'False', test: tests/test_options.py::test_open}
-  - {what: reopen has a short timeout by default, at: 'timeout: Duration = «30», ) ->', to: '3', test: tests/test_options.py::test_open}
-  - {what: async reopen drops capacity_per_partition, at: 'cls.open, path, «capacity_per_partition»', to: None, on: python-async-file}
-  - {what: async reopen drops binary, at: 'binary=«binary», **options)', to: None, on: python-async-file}
-  - {what: async reopen drops options, at: 'binary=binary, **«options»)', to: '{}', on: python-async-file}
-  - {what: connect capacity is one more, at: '«check_int("capacity", capacity)»', to: «» + 1, test: tests/test_options.py::test_connect}
-  - {what: connect drops binary, at: 'url, name, «binary», options)', to: 'False', test: tests/test_options.py::test_connect}
-  - {what: connect swaps existing and new, at: 'connect_existing if «limit is None»', to: not «», test: tests/test_options.py::test_connect}
-  - {what: async connect drops capacity, at: '"capacity": «capacity»', to: None, test: tests/test_options.py::test_connect}
-  - {what: async connect drops binary, at: '"binary": «binary»', to: 'False', test: tests/test_options.py::test_connect}
-  - {what: async connect drops options, at: '"binary": binary, **«options»', to: '{}', test: tests/test_options.py::test_connect}
+  - {what: at drops create, at: '(stored, «create»', to: 'True'}
+  - {what: at creates nothing by default, at: 'create: bool = «True»', to: 'False'}
+  - {what: at drops sync, at: 'create, «sync», timeout', to: 'False', test: tests/test_options.py::test_at}
 
 bindings/python/src/eventbroker/_event/everyday.py:
   - {what: async backup blocks the loop, at: 'backup, «acall_in_executor»)', to: None, test: tests/test_at.py::test_tasks_run_during_a_backup_of_memory}
@@ -41,7 +25,6 @@ bindings/python/src/eventbroker/_event/everyday.py:
   - {what: send with an id never waits, at: 'latest).send(«timeout»)', to: 0 if id else «»}
   - {what: async send with an id never waits, at: 'latest).asend(«timeout»)', to: 0 if id else «», on: python-async}
   - {what: send with a key and no partition never waits, at: 'latest).send(«timeout»)', to: 0 if key and partition is None else «»}
-  - {what: send ignores latest without an id, at: 'and «latest is False»', to: 'True', test: tests/test_id.py::test_a_wrong_option_publishes_nothing}
   - {what: async send drops id, after: 'sent := self', at: '«id», latest', to: None, on: python-async}
   - {what: async send drops latest, after: 'sent := self', at: '«latest»', to: 'False', on: python-async}
   - {what: async send to a file drops id, at: '«id», latest).asend', to: None,
@@ -67,8 +50,8 @@ bindings/python/src/eventbroker/_event/everyday.py:
      test: tests/test_no_wait.py::test_an_executor_gets_all_options}
   - {what: async send to a file drops not_before, after: 'async def asend(', at: 'partition, delay, «not_before»', to: None,
      test: tests/test_no_wait.py::test_an_executor_gets_all_options}
-  - {what: send_many drops timeout, at: 'count).send(«timeout»)', to: '0'}
-  - {what: async send_many drops timeout, at: 'sending.asend(«timeout»)', to: '0', on: python-async}
+  - {what: send_many drops timeout, at: 'batch).send(«timeout»)', to: '0'}
+  - {what: async send_many drops timeout, at: 'batch).asend(«timeout»)', to: '0', on: python-async}
   - {what: redeliver does discard, at: '«abi.event_redeliver»', to: abi.event_discard}
   - {what: retain without a limit drops the history, at: 'if «seconds is None and max_bytes is None»:', to: 'False', test: tests/test_history.py::test_retain_without_a_limit_changes_nothing}
   - {what: consume drops member, after: 'def consume(', at: 'group, «member», rules', to: None}
@@ -79,9 +62,8 @@ bindings/python/src/eventbroker/_event/everyday.py:
   - {what: consume drops order, after: 'def consume(', at: 'jitter, «order»)', to: '"partition"'}
   - {what: consume drops handler_timeout, at: 'retry_for, «handler_timeout»)', to: None}
   - {what: consume timeout is too short, at: '«check_timeout(timeout)»', to: «» and «» / 1000}
-  - {what: consume has other max_attempts by default, after: 'def consume(', at: 'max_attempts: int = «OMITTED_ATTEMPTS»', to: '4'}
+  - {what: consume has other max_attempts by default, after: 'def consume(', at: 'max_attempts: int | None = «None»', to: '4'}
   - {what: consume has no backoff by default, after: 'def consume(', at: 'backoff: Duration = «0.1»', to: '0'}
-  - {what: consume has jitter by default, after: 'def consume(', at: 'jitter: bool = «OMITTED_JITTER»', to: 'True'}
   - {what: serve drops member, after: 'def serve(', at: 'group, «member», rules', to: None}
   - {what: serve drops workers, after: 'def serve(', at: 'joining, handler, «workers»', to: '1'}
   - {what: serve drops max_attempts, after: 'def serve(', at: 'rules = («max_attempts»', to: '3'}
@@ -96,9 +78,8 @@ bindings/python/src/eventbroker/_event/everyday.py:
   - {what: serve drops on_revoked, after: 'def serve(', at: 'workers, on_assigned, «on_revoked»', to: None}
   - {what: serve drops on_error, after: 'def serve(', at: 'workers, on_assigned, on_revoked, «on_error»', to: None}
   - {what: serve has two workers by default, after: 'def serve(', at: 'workers: int = «1»', to: '2'}
-  - {what: serve has other max_attempts by default, after: 'def serve(', at: 'max_attempts: int = «OMITTED_ATTEMPTS»', to: '4'}
+  - {what: serve has other max_attempts by default, after: 'def serve(', at: 'max_attempts: int | None = «None»', to: '4'}
   - {what: serve has no backoff by default, after: 'def serve(', at: 'backoff: Duration = «0.1»', to: '0'}
-  - {what: serve has jitter by default, after: 'def serve(', at: 'jitter: bool = «OMITTED_JITTER»', to: 'True'}
   - {what: serve batches drops size, after: 'def serve_batches(', at: 'BatchMember(«size»', to: '64'}
   - {what: serve batches drops wait, after: 'def serve_batches(', at: 'BatchMember(size, «wait»', to: '0'}
   - {what: serve batches drops workers, after: 'def serve_batches(', at: 'joining, handler, «workers»', to: '1'}
@@ -116,21 +97,20 @@ bindings/python/src/eventbroker/_event/everyday.py:
   - {what: async serve drops on_revoked, after: 'def aserve(', at: 'workers, on_assigned, «on_revoked»', to: None, on: python-async}
   - {what: async serve drops on_error, after: 'def aserve(', at: 'workers, on_assigned, on_revoked, «on_error»', to: None, on: python-async}
   - {what: async serve has two workers by default, after: 'def aserve(', at: 'workers: int = «1»', to: '2', on: python-async}
-  - {what: async serve has other max_attempts by default, after: 'def aserve(', at: 'max_attempts: int = «OMITTED_ATTEMPTS»', to: '4', on: python-async}
+  - {what: async serve has other max_attempts by default, after: 'def aserve(', at: 'max_attempts: int | None = «None»', to: '4', on: python-async}
   - {what: async serve has no backoff by default, after: 'def aserve(', at: 'backoff: Duration = «0.1»', to: '0', on: python-async}
-  - {what: async serve has jitter by default, after: 'def aserve(', at: 'jitter: bool = «OMITTED_JITTER»', to: 'True', on: python-async}
   - {what: consume drops retry_for, after: 'def consume(', at: 'rules, «retry_for»', to: None}
-  - {what: consume from at has 3 attempts by default, after: 'def consume(', at: '«OMITTED_ATTEMPTS»', to: '3'}
-  - {what: consume from at has no jitter by default, after: 'def consume(', at: '«OMITTED_JITTER»', to: 'False'}
-  - {what: consume from at is by partition by default, after: 'def consume(', at: '«OMITTED_ORDER»', to: '"partition"'}
+  - {what: consume from at has 3 attempts by default, after: 'def consume(', at: 'max_attempts: int | None = «None»', to: '3'}
+  - {what: consume from at has no jitter by default, after: 'def consume(', at: 'jitter: bool | None = «None»', to: 'False'}
+  - {what: consume from at is by partition by default, after: 'def consume(', at: 'order: Order | None = «None»', to: '"partition"'}
   - {what: serve drops retry_for, after: 'def serve(', at: 'rules, «retry_for»', to: None}
-  - {what: serve from at has 3 attempts by default, after: 'def serve(', at: '«OMITTED_ATTEMPTS»', to: '3'}
-  - {what: serve from at has no jitter by default, after: 'def serve(', at: '«OMITTED_JITTER»', to: 'False'}
-  - {what: serve from at is by partition by default, after: 'def serve(', at: '«OMITTED_ORDER»', to: '"partition"'}
+  - {what: serve from at has 3 attempts by default, after: 'def serve(', at: 'max_attempts: int | None = «None»', to: '3'}
+  - {what: serve from at has no jitter by default, after: 'def serve(', at: 'jitter: bool | None = «None»', to: 'False'}
+  - {what: serve from at is by partition by default, after: 'def serve(', at: 'order: Order | None = «None»', to: '"partition"'}
   - {what: async serve drops retry_for, after: 'def aserve(', at: 'rules, «retry_for»', to: None, on: python-async}
-  - {what: async serve from at has 3 attempts by default, after: 'def aserve(', at: '«OMITTED_ATTEMPTS»', to: '3', on: python-async}
-  - {what: async serve from at has no jitter by default, after: 'def aserve(', at: '«OMITTED_JITTER»', to: 'False', on: python-async}
-  - {what: async serve from at is by partition by default, after: 'def aserve(', at: '«OMITTED_ORDER»', to: '"partition"', on: python-async}
+  - {what: async serve from at has 3 attempts by default, after: 'def aserve(', at: 'max_attempts: int | None = «None»', to: '3', on: python-async}
+  - {what: async serve from at has no jitter by default, after: 'def aserve(', at: 'jitter: bool | None = «None»', to: 'False', on: python-async}
+  - {what: async serve from at is by partition by default, after: 'def aserve(', at: 'order: Order | None = «None»', to: '"partition"', on: python-async}
 
 bindings/python/src/eventbroker/_event/advanced.py:
   - {what: cancel cuts id, at: 'return text, «len(text)»', to: 'min(«», 8)'}
@@ -139,13 +119,14 @@ bindings/python/src/eventbroker/_event/advanced.py:
   - {what: pending has few max_records by default, after: 'def pending(', at: '«100»', to: '10', test: tests/test_options.py::test_pages}
   - {what: peek skips a record by default, at: 'offset: int = «0»', to: '1', test: tests/test_options.py::test_pages}
   - {what: peek has few max_records by default, after: 'def peek(', at: '«100»', to: '10', test: tests/test_options.py::test_pages}
-  - {what: dead_letters returns the group as topic, at: 'read, «names[1]».decode()', to: 'names[3]'}
+  - {what: failures returns the group as topic, at: 'read, «names[1]».decode()', to: 'names[3]'}
   - {what: discard does redeliver, at: '«abi.event_discard»', to: abi.event_redeliver}
   - {what: seek offset is one less, at: '*names, p, «o»)', to: o - (o > 0)}
-  - {what: create_group order is key by default, at: 'group: str, order: Order = «OMITTED_ORDER»', to: '"key"'}
-  - {what: create_group from at is by partition by default, after: 'def create_group(', at: '«OMITTED_ORDER»', to: '"partition"'}
-  - {what: join_with from at is by partition by default, after: 'def join_with(', at: '«OMITTED_ORDER»', to: '"partition"'}
+  - {what: create_group order is key by default, at: 'group: str, order: Order | None = «None»', to: '"key"'}
+  - {what: create_group from at is by partition by default, after: 'def create_group(', at: 'order: Order | None = «None»', to: '"partition"'}
+  - {what: join_with from at is by partition by default, after: 'def join_with(', at: 'order: Order | None = «None»', to: '"partition"'}
   - {what: create_group_at takes the start 0 for none, at: 'if «start is None»:', to: 'not start', test: tests/test_history.py::test_the_time_0_is_the_oldest_start}
+  - {what: join_with max_backoff is twice as long, at: '«encode_duration("max_backoff", max_backoff)»', to: 'min(2 * «», 86_400_000)'}
   - {what: join_with loses partitions, at: 'to_partitions(«owned.value»)', to: '«» & 0xFFFFFFFF'}
   - {what: wait_idle timeout is too short, at: 'group), «timeout», TIMED_OUT', to: «» and «» / 1000, test: tests/test_timeouts.py::test_idle}
   - {what: wait_idle has a short timeout by default, after: 'def wait_idle(', at: '«10.0»', to: '0.01', test: tests/test_timeouts.py::test_idle}
@@ -153,8 +134,8 @@ bindings/python/src/eventbroker/_event/advanced.py:
   - {what: async wait_idle has a short timeout by default, after: 'def await_idle(', at: '«10.0»', to: '0.01', test: tests/test_timeouts.py::test_async_idle}
 
 bindings/python/src/eventbroker/_event/specified.py:
-  - {what: create_with drops groups, at: '«encode_groups(groups)»', to: 'b""'}
-  - {what: create_with drops partition_count, at: '*names, «count», frame', to: '0'}
+  - {what: create_with drops groups, at: 'encode_groups(«groups»)', to: '()'}
+  - {what: create_with drops partition_count, at: '*names, «count», strings', to: '0'}
   - {what: join loses a partition, at: '«call(abi.event_join, *names, owned, EVENT_MAX_PARTITIONS)»', to: 'min(«», 63)'}
   - {what: publish cuts payload, at: 'size = «len(data)»', to: 'len(data.partition(b"\0")[0])'}
   - {what: publish returns 0 if full, at: '«event_publish.call(handle, first, (data, word(size)), size)»', to: 'max(«», 0)'}
@@ -162,19 +143,31 @@ bindings/python/src/eventbroker/_event/specified.py:
   - {what: ack does retry, at: '«event_ack».call(', to: event_retry}
   - {what: retry does ack, at: '«event_retry».call(', to: event_ack}
 
-bindings/python/src/eventbroker/_event/send.py:
-  - {what: send time is 0 by default, at: 'time = «EVENT_NOW»', to: '0', test: tests/test_send.py::test_a_published_record_has_no_attributes}
-  - {what: send partition is 0 by default, at: 'return «ANY_PARTITION»', to: '0'}
+bindings/python/src/eventbroker/_event/encoded_record.py:
+  - {what: send time is 0 by default, at: '«at is not None»', to: 'True', test: tests/test_send.py::test_a_published_record_has_no_attributes}
+  - {what: written time 0 is missing beside an id, at: '«at is not None»', to: bool(time) if i else «»}
+  - {what: send partition is 0 by default, at: '«partition is not None»', to: 'True'}
+  - {what: written partition 0 is missing, at: '«partition is not None»', to: bool(number)}
+  - {what: send ignores latest without an id, at: 'and «latest is False»', to: 'True', test: tests/test_id.py::test_a_wrong_option_publishes_nothing}
   - {what: send keeps one of the headers with a name, at: '«check_iterable("headers", given)»', to: dict(«»).items()}
   - {what: send drops headers in a mapping, at: '«headers.items()»', to: '()'}
-  - {what: send swaps partition and offset, at: '«Position(check(status), self._offset.value)»', to: 'Position(*«»[::-1])'}
-  - {what: plain send drops key, at: 'broker._binary, «key»', to: None, test: tests/test_gil.py::test_a_plain_send_has_the_results_of_any_send}
+  - {what: pair of latest and headers drops headers, at: 'if «headers is None» else', to: latest or «»}
+  - {what: pair of latest and key drops key, at: 'if «key is None» else', to: latest or «»}
+  - {what: send with an id cuts the id, at: '«encode("id", record_id)»', to: '«»[:8]'}
+  - {what: send frees its headers too early, at: 'texts += «(n, v)»', to: '()', test: tests/test_order.py::test_a_queued_send_keeps_its_arguments}
+
+bindings/python/src/eventbroker/_event/send.py:
+  - {what: send swaps partition and offset, at: 'else Position, «receipt[:2]»', to: '«»[::-1]'}
+  - {what: send with an id loses duplicate, at: 'if «receipt[2]»', to: 'False'}
+  - {what: plain send drops key, at: 'payload, «key»)', to: None, test: tests/test_gil.py::test_a_plain_send_has_the_results_of_any_send}
   - {what: plain send ignores a wrong timeout, at: 'check_timeout(«timeout»)', to: '0', test: tests/test_gil.py::test_a_plain_send_has_the_results_of_any_send}
-  - {what: plain send swaps partition and offset, at: '«(check(status), offset[0])»', to: '«»[::-1]', test: tests/test_gil.py::test_a_plain_send_has_the_results_of_any_send}
-  - {what: send that waits drops key and headers, at: 'abi.event_sender_within(*«self._arguments»', to: '(*«»[:6], NO_ATTRIBUTES, 24)'}
+  - {what: plain send swaps partition and offset, at: '(Position, «receipt[:2]»', to: '«»[::-1]', test: tests/test_gil.py::test_a_plain_send_has_the_results_of_any_send}
+  - {what: send that waits drops key and headers, at: 'abi.event_start_send(*«self._arguments»', to: '(*«»[:5], None)'}
+  - {what: send in a file never waits, at: '*self._arguments, «milliseconds»', to: '0', on: python-file}
 
 bindings/python/src/eventbroker/_event/sending.py:
   - {what: send timeout is too short, at: 'self._sender.value, «timeout»,', to: «» and «» / 1000}
+  - {what: send that waits loses its position, at: 'self._sender, «receipts»,', to: type(«»)()}
   - {what: async send timeout is too short, at: '«end - monotonic()», withdraw)', to: '(«») / 1000', on: python-async}
   - {what: async send to a file timeout is too short, at: '«end - monotonic()», on_cancel)', to: '(«») / 1000', on: python-async-file}
   - {what: async send that is cancelled loses its result, at: 'self._stop()) >= «0»', to: '64', test: tests/test_cancellation.py::test_a_task_ends_with_the_position}
@@ -200,21 +193,10 @@ bindings/python/src/eventbroker/_calls/cancellation.py:
   - {what: a postponed cancellation passes a shield of anyio, at: '«str(error).startswith(_BY_ANYIO)»', to: 'False', test: tests/test_cancellation.py::test_anyio_keeps_its_shields}
 
 bindings/python/src/eventbroker/_event/send_many.py:
-  - {what: send_many gives a bare payload partition 0, at: 'return «ANY_PARTITION»,', to: '0', test: tests/test_values.py::test_bare_payloads}
-  - {what: send_many that waits loses positions, at: 'stop_many, «self._positions»', to: type(«»)()}
-  - {what: send_many pair of delay and headers drops headers, at: 'binary, key, «headers», at)', to: 'None if record._options[1] else «»'}
-  - {what: send_many gives each record the first id, at: 'options.get(«index»', to: '0'}
-
-bindings/python/src/eventbroker/_event/send_id.py:
-  - {what: send with an id that waits loses its position, at: 'stop_receipts, «self._receipts»', to: type(«»)(),
-     test: tests/test_id.py::test_sends_that_wait_get_their_receipts}
-  - {what: send with an id in a file never waits, at: 'sender_record(*self._arguments, «milliseconds»', to: '0', on: python-file}
-  - {what: send_many with an id in a file never waits, at: 'self.count, «milliseconds»', to: '0', on: python-file}
-  - {what: pair of latest and headers drops headers, at: 'binary, key, «headers», at)', to: None if latest else «»}
-  - {what: pair of latest and key drops key, at: 'binary, «key», headers', to: None if latest else «»}
-  - {what: pair of latest and partition drops partition, at: 'encode_partition(«partition»)', to: None if latest else «»}
-  - {what: written time 0 is missing beside an id, at: 'headers, «at»)', to: «» or None}
-  - {what: send with an id cuts the id, at: '«encode("id", id)»', to: '«»[:8]'}
+  - {what: send_many in a file never waits, at: '*self._arguments, «milliseconds»', to: '0', on: python-file}
+  - {what: send_many loses duplicate, at: '«bool(self._ids)»', to: 'False'}
+  - {what: send_many pair of delay and headers drops headers, at: 'binary, payload, key, «headers», at', to: 'None if delay else «»'}
+  - {what: send_many gives each record the first id, at: 'pack_records(«encoded»)', to: '[(r[0], encoded[0][1], *r[2:]) if r[3] else r for r in «»]'}
 
 bindings/python/src/eventbroker/_event/topic.py:
   - {what: publish by handle drops partition, at: 'handle, «p», data', to: 'min(p, 0)', on: python-handles}
@@ -277,11 +259,7 @@ bindings/python/src/eventbroker/_event/topic.py:
   - {what: next_rebalance loses assigned, at: '«assigned.value»', to: '0', test: tests/test_values.py::test_rebalances}
   - {what: async next_rebalance timeout is too short, after: 'def anext_rebalance(', at: 'to_deadline(«timeout»)', to: «» and «» / 1000,
      test: tests/test_timeouts.py::test_async_rebalance}
-  - {what: a closed handle raises another error, at: 'raise «ClosedError»(f"', to: ValueError, test: tests/test_deprecated.py::test_batches_of_closed_handles}
-
-bindings/python/src/eventbroker/_event/deprecated.py:
-  - {what: publish_many by handle reverses messages, at: 'self._name, «messages»)', to: '[*«»][::-1]', test: tests/test_deprecated.py::test_batches_are_atomic}
-  - {what: ack_many by handle swaps group and member, at: '*«self._names»,', to: '«»[::-1]', test: tests/test_deprecated.py::test_batches_are_atomic}
+  - {what: a closed handle raises another error, at: 'raise «ClosedError»(f"', to: ValueError, test: tests/test_lifetime.py::test_a_closed_object_refuses_every_call}
 
 bindings/python/src/eventbroker/_values/argument.py:
   - {what: null raises another error, at: '«value_error(name, "is null")»', to: TypeError(name)}
@@ -330,21 +308,24 @@ bindings/python/src/eventbroker/_values/start.py:
   - {what: a start is not rounded down, at: '«(milliseconds / 1000 > seconds)»', to: '-(milliseconds / 1000 < seconds)', test: tests/test_history.py::test_a_start_includes_the_record_of_its_time}
 
 bindings/python/src/eventbroker/_values/file.py:
-  - {what: reopen takes false for a missing option, at: 'value) or «OFF»', to: '0', on: python-file}
+  - {what: at takes false for a missing option, at: 'value) or «OFF»', to: '0', on: python-file}
   - {what: sync=False becomes the default, at: 'return value or «OFF»', to: '0', test: tests/test_options.py::test_at}
-  - {what: reopen timeout is too short, at: '«to_milliseconds("timeout", timeout)»', to: «» // 1000, test: tests/test_options.py::test_open}
 
 bindings/python/src/eventbroker/_values/json_payload.py:
   - {what: json allows NaN, at: 'allow_nan=«False»', to: 'True', test: tests/test_json.py::test_a_wrong_call_sends_nothing}
   - {what: json is text for a binary broker, at: 'data if «binary» else', to: 'False', test: tests/test_json.py::test_every_form_sends_json}
 
 bindings/python/src/eventbroker/_event/address.py:
+  - {what: at timeout is too short, at: '«to_milliseconds("timeout", timeout)»', to: «» // 1000, test: tests/test_options.py::test_at}
   - {what: at takes a Path for memory, at: '«broker._handle < CONNECTED»', to: 'False', test: tests/test_at.py::test_a_path_that_looks_like_another_address_is_refused}
 
 bindings/python/src/eventbroker/_values/rules.py:
-  - {what: serve from at cannot switch jitter off, at: '«jitter is False»', to: 'False'}
-  - {what: serve retry_for is too short, at: '«round_up("retry_for", retry_for)»', to: '-(-«» // 1000)'}
-  - {what: join_with max_backoff is twice as long, at: '«to_milliseconds("max_backoff", max_backoff)»', to: 'min(2 * «», 86_400_000)'}
+  - {what: serve cannot switch jitter off, at: 'jitter) or «OFF»', to: '0'}
+  - {what: serve cannot switch backoff off, at: 'backoff) or «OFF»', to: '0'}
+  - {what: serve takes a written 0 for the default, at: 'number or «OFF»', to: '0'}
+  - {what: serve takes a written -1 for 0, at: '«(number := check_int(name, value)) == OFF»', to: «» and False, test: tests/test_at.py::test_minus_one_is_not_taken_for_off}
+  - {what: serve retry_for is too short, at: '«round_up("retry_for", seconds)»', to: '-(-«» // 1000)'}
+  - {what: serve rounds a tiny retry_for up, at: '«seconds < MIN_SECONDS»', to: 'False', test: tests/test_at.py::test_a_wrong_limit_of_retries_gets_a_hint}
 
 bindings/python/src/eventbroker/_calls/buffer.py:
   - {what: poll swaps partition and offset, at: '«(topic, partition, offset, payload)»', to: '(topic, offset, partition, payload)'}
@@ -416,8 +397,8 @@ bindings/python/src/eventbroker/_native/log.py:
   - {what: log loses the exception, at: 'make_exc_info(«error»)', to: None, test: tests/test_service.py::test_the_logger_gets_levels_and_exceptions}
 
 bindings/python/src/eventbroker/_service/member.py:
-  - {what: serve handler_timeout is too short, at: '«to_milliseconds("handler_timeout", limit)»', to: '-(-«» // 1000)'}
-  - {what: serve tells the library of one of its workers, at: '«check_int("workers", workers)»', to: 'min(«», 1)'}
+  - {what: serve handler_timeout is too short, at: '«encode_duration("handler_timeout", handler_timeout)»', to: '-(-«» // 1000)'}
+  - {what: serve tells the library of one of its workers, at: '«encode_count("workers", workers)»', to: 'min(«», 1)'}
   - {what: consume that waits has a short timeout, at: 'last), to_deadline(«timeout»)', to: «» and «» / 1000}
   - {what: async consume timeout is too short, after: 'def atake(', at: 'to_deadline(«timeout»)', to: «» and «» / 1000, on: python-async}
   - {what: consume drops the reason of its body, at: 'reason, «len(reason)»)', to: '0', test: tests/test_consume.py::test_a_reason_may_have_any_text}
@@ -454,7 +435,7 @@ bindings/python/src/eventbroker/_service/held_record.py:
 
 bindings/python/src/eventbroker/_service/batches.py:
   - {what: batches size is one less, at: '«check_int("size", size)»', to: «» - (1 < size <= 64)}
-  - {what: batches wait is too short, at: '«to_milliseconds("wait", wait, 0)»', to: «» // 1000}
+  - {what: batches wait is too short, at: '«to_milliseconds("wait", wait)»', to: «» // 1000}
   - {what: batches timeout is too short, after: 'def take(', at: 'to_deadline(«timeout»)', to: «» and «» / 1000}
   - {what: async batches timeout is too short, after: 'def atake(', at: 'to_deadline(«timeout»)', to: «» and «» / 1000, on: python-async}
   - {what: batch is reversed, at: 'for record in «found»]', to: '«»[::-1]'}
@@ -484,7 +465,7 @@ bindings/python/src/eventbroker/_service/base_service.py:
 bindings/python/src/eventbroker/_service/service.py:
   - {what: stop drops limit, at: '_wait(EVENT_UNTIL_STOPPED, «timeout»,', to: None}
   - {what: stop drains, at: '_wait(«EVENT_UNTIL_STOPPED»,', to: EVENT_UNTIL_DRAINED}
-  - {what: drain drops limit, at: '«timeout», at_once=in_handler)', to: None}
+  - {what: drain drops limit, at: 'DRAINED, «timeout», at_once)', to: None}
   - {what: drain only stops, at: 'self._wait(«EVENT_UNTIL_DRAINED»', to: EVENT_UNTIL_STOPPED}
   - {what: service_wait drops limit, at: '_wait(EVENT_UNTIL_ENDED, «timeout»', to: '0'}
   - {what: service_idle drops limit, at: '_wait(EVENT_UNTIL_IDLE, «timeout»', to: '0'}
@@ -585,31 +566,26 @@ bindings/python/src/eventbroker/assign.py:
   - {what: encode_assignment sorts partitions, at: 'of_topic.topic, «of_topic.partitions»)', to: sorted(«»)}
 
 bindings/python/accel/record.c:
-  - {what: fast send drops key, at: 'add_text(frame, «&key»)', to: '&(Text){"", 0}', on: python-c}
-  - {what: fast send drops headers, at: 'self, «given[HEADERS]»);', to: 'NULL', on: python-c}
-  - {what: fast send swaps name and value in a mapping, at: '«add_header(frame, self, name, value)»', to: 'add_header(frame, self, value, name)', on: python-c}
-  - {what: fast send time is too early, at: '«to_milliseconds(time)»', to: «» / 1000, on: python-c}
-  - {what: fast send time is 0 by default, at: '? «EB_EVENT_NOW»', to: INT64_C(0), test: tests/test_send.py::test_a_published_record_has_no_attributes}
-  - {what: fast send drops partition, at: 'get_partition(«given[PARTITION]»', to: 'NULL', on: python-c}
-  - {what: fast send partition is 0 by default, at: '*partition = «-1»', to: '0', on: python-c}
+  - {what: fast send drops key, at: '.key_len = «key.size»', to: '0', on: python-c}
+  - {what: fast send drops headers, at: '(«is_absent(given[HEADERS])» ||', to: '1', on: python-c}
+  - {what: fast send swaps name and value in a mapping, at: '«add_header(record, self, name, value)»', to: 'add_header(record, self, value, name)', on: python-c}
+  - {what: fast send time is too early, at: 'time_ms = «to_milliseconds(seconds)»', to: «» / 1000, on: python-c}
+  - {what: fast send drops partition, at: '(«is_absent(given[PARTITION])» ||', to: '1', on: python-c}
   - {what: fast send rounds not_before down, at: '+= «(double)*milliseconds / 1000 < seconds»', to: '0', test: tests/test_send.py::test_a_due_time_is_rounded_up}
-  - {what: fast send drops id, at: '«is_absent(given[ID])»', to: '1', on: python-c}
+  - {what: fast send drops id, at: '.id_len = «id.size»', to: '0', on: python-c}
   - {what: fast send drops latest, at: '«given[LATEST] == Py_True»', to: '0', on: python-c}
-  - {what: fast send with an id delay is too short, at: '{«record->delay»', to: '(«» + 999) / 1000', on: python-c}
-  - {what: fast send with an id not_before is too early, at: '«record->not_before», record->latest', to: '(«» + 999) / 1000', on: python-c}
+  - {what: fast send drops delay, at: '(«is_absent(given[DELAY])» ||', to: '1', on: python-c}
+  - {what: fast send drops not_before, at: '(«is_absent(given[NOT_BEFORE])» ||', to: '1', on: python-c}
+  - {what: fast send overlooks a lone time, at: '«!is_absent(given[TIME])»', to: '0', on: python-c}
+  - {what: fast send overlooks lone headers, at: '«!is_absent(given[HEADERS])»', to: '0', on: python-c}
+  - {what: fast send ignores latest without an id, at: '«given[LATEST] != Py_False»', to: '0', on: python-c}
 
 bindings/python/accel/send.c:
-  - {what: fast send delay is too short, after: 'eb_event_send_later(', at: '«record->delay»', to: '(«» + 999) / 1000', on: python-c}
-  - {what: fast send not_before is too early, after: 'eb_event_send_later(', at: '«record->not_before»', to: '(«» + 999) / 1000', on: python-c}
-  - {what: fast send by handle delay is too short, after: 'topic_send_later(', at: '«record->delay»', to: '(«» + 999) / 1000', on: python-c-handles}
-  - {what: fast send by handle not_before is too early, after: 'topic_send_later(', at: '«record->not_before»', to: '(«» + 999) / 1000', on: python-c-handles}
-  - {what: fast send ignores latest without an id, at: '«!record->latest»', to: '1', on: python-c}
   - {what: fast send loses partition, at: 'PyLong_FromLongLong(«receipt->partition»)', to: '0', on: python-c}
   - {what: fast send loses offset, at: 'PyLong_FromLongLong(«receipt->offset»)', to: '0', on: python-c}
   - {what: fast send with an id loses duplicate, at: '«receipt->duplicate» ? 2', to: '0', on: python-c}
   - {what: fast send timeout is too short, at: 'sender, «timeout»);', to: '«» == Py_None ? «» : PyFloat_FromDouble(PyFloat_AsDouble(«») / 1000)', on: python-c}
   - {what: fast send that waits loses its position, after: '"_check"', at: '«&receipt»', to: '&(eb_event_receipt){0}', on: python-c}
-  - {what: fast send that waits drops id, after: 'int64_t start_sender(', at: '«send->frame.data != NULL»', to: '0', on: python-c}
   - {what: fast send that waits raises timed_out for full, at: '(long long)«status»', to: 'status == EB_FULL ? EB_TIMED_OUT : status', on: python-c}
 
 bindings/python/accel/send_many.c:
@@ -621,11 +597,9 @@ bindings/python/accel/send_many.c:
   - {what: fast send_many drops delay, at: '«PyTuple_GetItem(options, 1)»', to: 'NULL', on: python-c}
   - {what: fast send_many drops not_before, at: '«PyTuple_GetItem(options, 2)»', to: 'NULL', on: python-c}
   - {what: fast send_many drops latest, at: '«PyTuple_GetItem(options, 3)»', to: 'NULL', on: python-c}
-  - {what: fast send_many overlooks an id, at: '(«record.id.size» ||', to: '0', on: python-c}
-  - {what: fast send_many overlooks a delay, at: '«record.delay» ||', to: '0', on: python-c}
-  - {what: fast send_many overlooks not_before, at: '«record.not_before» ||', to: '0', on: python-c}
-  - {what: fast send_many overlooks latest, at: '|| «record.latest»', to: '0', test: tests/test_id.py::test_a_wrong_option_publishes_nothing}
-  - {what: fast send_many repeats the first position, at: 'has_options, «i»)', to: '0', on: python-c}
+  - {what: fast send_many frees its headers too early, at: 'kept, «record->texts[t - 1]»)', to: Py_None, test: tests/test_order.py::test_a_queued_send_keeps_its_arguments}
+  - {what: fast send_many gives each record the same options, at: 'encoder->options[«i»]', to: '0', on: python-c}
+  - {what: fast send_many repeats the first position, at: '&receipts[«i»]', to: '0', on: python-c}
 
 bindings/python/accel/event.c:
   - {what: fast publish drops partition, at: 'STRING(topic), «partition»', to: 'partition < 0 ? partition : 0', on: python-c}

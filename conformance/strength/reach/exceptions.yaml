@@ -2,13 +2,13 @@
 # text excuses each gap that contains it. Prefer a condition: a function or a file also excuses its future paths.
 python:
   # Calls that are no operations of the kit
-  test_batches_are_atomic: [deprecated.py]
   test_rebalances: [next_rebalance, "topic.py join:", Topic.ajoin]
   test_a_key_keeps_its_order_across_retries: [dramatiq.py]
   test_service:
     ["service.py adrain:", "service.py await_idle:", "worker.py copy_for_thread:", "base_service.py running:"]
   test_a_batch_is_a_sequence_of_any_size: ["batches.py __getitem__:"]
-  test_a_later_field_is_no_item_of_the_tuple: [results.py history]
+  test_values_of_a_release_load: [old_pickles.py]
+  test_a_constructor_names_the_wrong_field: [_check_names]
   test_both_paths_agree: [__repr__, format_record]
   test_repr_names_the_home: [_describe_home]
   # Values that the protocol cannot express
@@ -16,7 +16,6 @@ python:
   test_lists_are_copied: ["argument.py copy_bytes:"]
   test_subclasses_of_str_count_by_their_value: ["words.py int32s:", "words.py texts: for"]
   test_at: [PathLike]
-  test_options: [handler_timeout is None]
   test_what_follows_a_text_that_is_too_long_is_not_copied: [size > EVENT_MAX_PAYLOAD]
   test_a_result_may_be_larger_than_expected: [abi.assign_range, return EB_BUFFER_TOO_SMALL]
   test_a_key_that_would_change_is_refused: ["json_payload.py _check_keys:", _get_key_finder, "json_payload.py _get_encoder:"]
@@ -47,14 +46,14 @@ python:
   test_a_send_is_withdrawn: [cancellation.py, shield.py, def withdraw(), "sending.py _withdraw:"]
   test_cancels_and_sends_of_other_ids_go_together: # the concurrent cases on python-async-file run these, too
     [send_queue.py, merged_batch.py, ordered_call.py, MergedBatch(, needs_room_by, "sending.py batch_kind:",
-     "sending.py max_batch_size:", "frame.py _skip_short_record:", _make_publish]
-  test_close_returns_after_its_entry_and_the_thread: [broker_log.py]
+     "sending.py max_batch_size:", encode_for_batch, _make_publish]
+  test_all_brokers_share_a_thread_for_which_close_waits: [broker_log.py]
   test_a_kept_iterator_keeps_no_record:
     [__del__, GeneratorExit, "iter__: def", "records.py _get_holder:", "records.py _make_slot:"]
   test_a_cancelled_task_leaves_its_records_to_the_next_loop:
     ["member.py close:", "member.py succeed:", "member.py try_ack:", "batches.py _read_batch:", "topic.py _of:"]
   test_a_loop_ends_during_an_outage: [_is_cluster_loop]
-  test_handlers_do_not_drain_another_service: [_announce_stop(]
+  test_an_async_handler_waits_for_no_other_service: [_announce_stop(]
   test_a_service_whose_loop_does_not_run: [self._loop.is_closed(), self._loop is not]
   test_the_end_of_the_loop_gives_the_records_back: [_is_aborted, "task_service.py _on_arrival:", _on_task_done]
   test_subscriptions_come_and_go_while_messages_flow: [NOT_CALLED, not_called]
