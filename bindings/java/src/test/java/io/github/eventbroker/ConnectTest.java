@@ -32,8 +32,7 @@ class ConnectTest {
         assertRefuses("name: .*", () -> MessageBroker.connectExisting(url, "a b"));
 
         assertRefuses(
-                "capacity: -7 .*",
-                () -> EventBroker.at(url + "/n", new ConnectOptions().capacityPerPartition(-7)));
+                "capacity: -7 .*", () -> EventBroker.at(url + "/n", new ConnectOptions().capacityPerPartition(-7)));
         assertRefuses("max_attempts: -7 .*", () -> MessageBroker.connect(url, "n", -7));
 
         var options = new ConnectOptions().lease(Duration.ofMillis(7));
