@@ -1,7 +1,7 @@
 package io.github.eventbroker;
 
-import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Passes the entries of the library's queue to the logger. These are the entries that no call returns. The thread runs
@@ -14,7 +14,7 @@ final class LogThread {
     // begins the queue again at once.
     private static final long IDLE = 60_000;
 
-    private static final Set<Object> USERS = new HashSet<>(); // guarded by the class
+    private static final Set<Object> USERS = ConcurrentHashMap.newKeySet(); // changed under the lock of the class
     private static volatile Thread thread; // null if none runs; changed under the lock of the class
 
     private LogThread() {}
@@ -39,7 +39,9 @@ final class LogThread {
 
     /** Returns when the user's entries are logged. Removing a user twice is allowed. */
     static void removeUser(Object user) {
-        flush();
+        if (USERS.contains(user)) { // a second close must not wait again for a logger that hangs
+            flush();
+        }
         synchronized (LogThread.class) {
             if (USERS.remove(user) && USERS.isEmpty()) {
                 endQueue();

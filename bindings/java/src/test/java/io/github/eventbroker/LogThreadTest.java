@@ -150,9 +150,11 @@ class LogThreadTest {
         var hasEntry = new Semaphore(0);
         var isEnding = new Semaphore(0);
         Logger logger = Logger.getLogger("io.github.eventbroker");
-        logger.setFilter(_ -> {
-            hasEntry.release();
-            isEnding.acquireUninterruptibly();
+        logger.setFilter(entry -> {
+            if (entry.getMessage().contains(DAMAGE)) {
+                hasEntry.release();
+                isEnding.acquireUninterruptibly();
+            }
             return false;
         });
         Runtime.getRuntime().addShutdownHook(new Thread(isEnding::release));
