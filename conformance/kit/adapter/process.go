@@ -130,7 +130,7 @@ func (p *process) read(deadline time.Time) ([]byte, error) {
 	case errors.Is(err, textfile.ErrLongLine):
 		return nil, broken(line, "its response is too large: a line above %d MiB", MaxLine>>20)
 	case errors.Is(err, textfile.ErrEncoding):
-		return nil, broken(line, "its output begins as UTF-16 or UTF-32, but does not go on so: write UTF-8")
+		return nil, broken(line, "its output begins as UTF-16, but does not go on so: write UTF-8")
 	}
 	return line, err
 }
