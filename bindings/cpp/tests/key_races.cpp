@@ -19,7 +19,7 @@ void serve_records(int count, const std::function<void(const eventbroker::HeldRe
     options.workers = 10;
     auto service = broker.serve("orders", "billing", handler, options);
     for (int i = 0; i < count; ++i) {
-        broker.send_many("orders", {{"a book", std::to_string(i % 4)}});
+        broker.send("orders", "a book", {std::to_string(i % 4)});
     }
     service.drain();
 }

@@ -60,8 +60,8 @@ bindings/cpp/include/eventbroker/event.hpp:
   - {what: a sender has a timeout, at: 'given, «-1»,', to: '1000', test: Stub.Timeouts}
   - {what: a sender of a batch has a timeout, at: 'batch..., «-1», &sender', to: '1000', test: Stub.Timeouts}
   - {what: publish_many lacks max_payload of at, at: '«adopted.max_payload»', to: '0', test: Stub.PayloadLimit}
-  - {what: create_group_at drops start, at: 'if («start»)', to: 'false'}
-  - {what: close does not wait for its warning, at: '«write_log(nullptr)»', to: 'false', test: Stub.ClosingWaitsForTheLoggerUnlessItIsBehind}
+  - {what: create_group_at drops start, at: 'if («start»)', to: 'std::nullopt'}
+  - {what: close does not wait for its warning, at: '«write_log(nullptr)»', to: void(), test: Stub.ClosingWaitsForTheLoggerUnlessItIsBehind}
   - {what: close leaves the work, at: 'close_services(«owned»)', to: '0'}
   - {what: close drops the error of the file, at: '= «owned_handle()»', to: '0', test: Stub.CloseThrows}
   - {what: a destructor drops the error of the file, at: 'log_error(«error»)', to: 'std::make_exception_ptr(std::bad_alloc())', test: Stub.ADestructorPrintsTheErrorOfClose}
@@ -105,8 +105,8 @@ bindings/cpp/include/eventbroker/send_records.hpp:
   - {what: send drops the time 0, at: 'has_time = «1»', to: 'given.time->since_1970().count() != 0'}
   - {what: send takes 1970 for the current time, at: 'options.size = «sizeof options»', to: '(options.has_time = 1, «»)', test: Stub.SendWithoutATime}
   - {what: send takes a null id for none, at: ': «1»;', to: '0'}
-  - {what: send drops key, at: 'if («given.key»)', to: 'false', test: Stub.SendWithoutATime}
-  - {what: send drops id, at: 'if («given.id»)', to: 'false'}
+  - {what: send drops key, at: 'if («given.key»)', to: 'std::nullopt', test: Stub.SendWithoutATime}
+  - {what: send drops id, at: 'if («given.id»)', to: 'std::nullopt'}
   - {what: send drops latest, at: '«given.latest»', to: 'false'}
   - {what: send drops not_before, at: '«given.not_before»', to: 'std::nullopt'}
   - {what: send delay is too short, at: '«given.delay.value_or(Duration()).count()»', to: «» / 1000, test: Stub.StartSendDelays}
@@ -191,7 +191,7 @@ bindings/cpp/include/eventbroker/member.hpp:
   - {what: serve takes 0 for the default, at: '«value == 0»', to: 'false', test: Stub.OmittedAndGiven}
   - {what: serve takes -1 for 0, at: '«value == EB_OFF»', to: 'false'}
   - {what: serve drops max_backoff, at: '«zero_to_off("max_backoff", given.max_backoff)»', to: '0'}
-  - {what: serve drops jitter, at: '«to_switch(given.jitter)»', to: EB_OFF}
+  - {what: serve drops jitter, at: '«to_switch(given.jitter)»', to: to_switch(false)}
   - {what: serve handler_timeout is too short, at: '«zero_to_off("handler_timeout", given.handler_timeout)»', to: «» / 1000}
   - {what: serve drops order, at: '«order_of(given.order)»', to: 'std::int64_t{0}'}
   - {what: serve drops retry_for, at: '«check_retry_for(given.retry_for)»', to: '0'}
@@ -302,7 +302,7 @@ bindings/cpp/include/eventbroker/pubsub.hpp:
   - {what: pubsub backup cuts the path short, at: '«path.size()»', to: «» - 1, test: Stub.PubSubBackup}
 
 bindings/cpp/include/eventbroker/host.hpp:
-  - {what: pubsub close does not wait for its warning, at: '«write_log(nullptr)»', to: 'false', test: Stub.ClosingWaitsForTheLoggerUnlessItIsBehind}
+  - {what: pubsub close does not wait for its warning, at: '«write_log(nullptr)»', to: void(), test: Stub.ClosingWaitsForTheLoggerUnlessItIsBehind}
 
 bindings/cpp/include/eventbroker/delivery.hpp:
   - what: pubsub handlers share a lock, so a stuck handler holds up other threads
