@@ -260,12 +260,10 @@ class HandlerResultTest {
         broker.publish("t", 0, "c");
         consume().batches(2).forEach(batch -> !batch.getFirst().ack());
         broker.publish("t", 0, "d");
-        try (var service = broker.serveBatches("t", "g", once, batch -> {
+        consume().batches(2).forEach(batch -> {
             batch.ack();
             return false;
-        })) {
-            service.waitIdle(HANG_LIMIT);
-        }
+        });
         assertAcknowledged();
     }
 
