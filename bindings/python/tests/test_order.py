@@ -364,8 +364,8 @@ def test_a_queued_send_keeps_its_arguments(path: Path, kinds: str, mutable: bool
             given.extend(b"?" * size for _ in range(1000))  # takes the memory that was freed
         await asyncio.gather(*tasks)
 
-    broker: EventBroker[Any]
-    with open_indirect(path, binary=True) as broker:
+    broker: EventBroker[Any] = open_indirect(path, binary=True)
+    with broker:
         broker.create("t", 1)
         asyncio.run(main())
         found = [(one.payload, one.key, one.headers) for one in broker.peek("t", "", 0, 1)]

@@ -18,7 +18,7 @@ class PendingCall:
     """
 
     count = 1  # of its records
-    size = 0  # of its records, in bytes
+    size = 0  # of its records' texts, in bytes
     # The queue clears this after refusals. A send may then skip its first try, and wait at once.
     expects_room = True
     # Whether it keeps its order only with calls that share an id with it. For example, the cancel

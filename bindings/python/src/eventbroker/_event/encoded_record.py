@@ -59,12 +59,12 @@ def encode_record(
     binary: bool,
     payload: Any,
     key: Any = None,
-    headers: Headers[Any] = None,
-    at: Time | None = None,
+    headers: Any = None,
+    at: Any = None,
     partition: int | None = None,
     delay: Duration | None = None,
     not_before: Time | None = None,
-    record_id: str | None = None,
+    record_id: Any = None,
     latest: bool = False,
 ) -> EncodedRecord:
     """Check and encode the arguments of send. A buffer that can change is copied."""

@@ -40,7 +40,7 @@ class SpecifiedEventBroker(Broker[Payload]):
         kafka_limits: bool = False,
         max_bytes: int | None = 0,
     ) -> None:
-        """Low-level: create a broker in memory, with small limits and without the defaults of at.
+        """Low-level: create a broker in memory with small limits. It orders groups by partition.
 
         Args:
             capacity_per_partition: how many records a partition can hold, from 1

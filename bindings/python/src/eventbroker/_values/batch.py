@@ -105,7 +105,7 @@ def encode_deliveries(deliveries: Deliveries) -> Any:
 def encode_groups(groups: Iterable[str]) -> Any:
     """Return an array of eb_string, which keeps its texts alive."""
     names = [encode(f"groups: group {i}:", g) for i, g in enumerate(copy_items("groups", groups))]
-    return (String * len(names))(*zip(names, map(len, names), strict=True))
+    return (String * len(names))(*map(String, names, map(len, names)))
 
 
 def encode_after(after: DelayedRecord[Any] | tuple[Time, int] | None) -> tuple[int, int]:
