@@ -94,12 +94,11 @@ func (m *pythonModule) writeClass(r result) {
 		doc += " Times are like time.time(), and durations are seconds."
 	}
 	base, note := "Result", "It is immutable and no tuple, so a later version may add attributes."
-	if slices.Contains(pythonTuples, r.name) {
-		if slices.ContainsFunc(r.fields, func(f field) bool { return f.later }) { // a tuple cannot grow
-			base = "PickledAsTuple, Result"
-		} else {
-			base, note = "NamedTuple", "It is a named tuple."
-		}
+	switch {
+	case isPythonTuple(r):
+		base, note = "NamedTuple", "It is a named tuple."
+	case slices.Contains(pythonTuples, r.name):
+		base = "PickledAsTuple, Result"
 	}
 	fmt.Fprintf(m, "\n\nclass %s(%s%s):\n%s\n%s", name, base, generic, docstring("    ", doc, "", note), m.attributes(r))
 }
@@ -123,7 +122,16 @@ func (m *pythonModule) writeReader(r result) {
 	arguments := eachField(r.fields, "", func(f field) string {
 		return "        " + pythonName(r, f) + "=" + m.spell(r, f).read + ",\n"
 	})
-	fmt.Fprintf(m, pythonReader, snakeCase(r.name), typeName, publicName(r.name), arguments)
+	construct := publicName(r.name)
+	if !isPythonTuple(r) {
+		construct += "._of"
+	}
+	fmt.Fprintf(m, pythonReader, snakeCase(r.name), typeName, construct, arguments)
+}
+
+// isPythonTuple reports whether the result is still a named tuple. A tuple cannot get later fields.
+func isPythonTuple(r result) bool {
+	return slices.Contains(pythonTuples, r.name) && !slices.ContainsFunc(r.fields, func(f field) bool { return f.later })
 }
 
 func pythonName(r result, f field) string { return cmp.Or(pythonNames[r.path(f)], snakeCase(f.name)) }

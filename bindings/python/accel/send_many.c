@@ -12,8 +12,8 @@ typedef struct {
     PyObject *kept;                 /* a list that begins with the items */
     eb_event_send_options *options; /* one for each record, in kept; NULL until a record has options */
     PyTypeObject *type;             /* ProducerRecord */
-    PyObject *name;                 /* the str "_options"; NULL until an item is a ProducerRecord */
-    PyObject *defaults;             /* that attribute of the class */
+    PyObject *name;                 /* the str "_options", borrowed */
+    PyObject *defaults;             /* that attribute of the class; NULL until an item is a ProducerRecord */
 } Encoder;
 
 enum { ARRAY, COUNT, SIZE, IDS, KEPT, PARTS }; /* of an EncodedBatch */
@@ -35,7 +35,7 @@ static void *allocate(Encoder *encoder, size_t size) {
 static int get_fields(Encoder *encoder, PyObject *item, PyObject **given) {
     for (int i = KEY; i <= PARTITION; i++)
         given[i] = PyTuple_GetItem(item, 1 + i);
-    if (encoder->name == NULL && (encoder->name = PyUnicode_InternFromString("_options")) != NULL)
+    if (encoder->defaults == NULL)
         encoder->defaults = PyObject_GetAttr((PyObject *)encoder->type, encoder->name);
     if (encoder->defaults == NULL)
         return 0;
@@ -110,7 +110,10 @@ static int encode_items(Encoder *encoder, PyObject *self, PyObject *items) {
 
 /* Does the work of _encode_records, without copying a text. */
 PyObject *encode_records(PyObject *self, const Call *call) {
-    Encoder encoder = {.type = RESULT_TYPE(self, 3)};
+    Owner *owner = (Owner *)self;
+    if (owner->options_name == NULL && (owner->options_name = PyUnicode_InternFromString("_options")) == NULL)
+        return NULL;
+    Encoder encoder = {.type = RESULT_TYPE(self, 3), .name = owner->options_name};
     const Py_ssize_t count = has_positional(call, 1) ? get_length(call->args[0]) : -1;
     PyObject *batch = NULL;
     if (count > 0 && count <= EB_EVENT_MAX_BATCH && encode_items(&encoder, self, call->args[0]))
@@ -121,7 +124,6 @@ PyObject *encode_records(PyObject *self, const Call *call) {
     Py_XDECREF(encoder.array);
     Py_XDECREF(encoder.ids);
     Py_XDECREF(encoder.kept);
-    Py_XDECREF(encoder.name);
     Py_XDECREF(encoder.defaults);
     return batch != NULL || PyErr_Occurred() ? batch : call_python(self, call, "_encode_records");
 }

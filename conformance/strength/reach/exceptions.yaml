@@ -8,7 +8,7 @@ python:
     ["service.py adrain:", "service.py await_idle:", "worker.py copy_for_thread:", "base_service.py running:"]
   test_a_batch_is_a_sequence_of_any_size: ["batches.py __getitem__:"]
   test_values_of_a_release_load: [old_pickles.py]
-  test_a_constructor_names_the_wrong_field: [_check_names]
+  test_a_constructor_names_the_wrong_field: ["result.py __init__:"]
   test_both_paths_agree: [__repr__, format_record]
   test_repr_names_the_home: [_describe_home]
   # Values that the protocol cannot express

@@ -33,17 +33,20 @@ class Result:
 
     def __init__(self, /, **fields: Any) -> None:
         """Make a result, for example for a test."""
-        if tuple(fields) != self._names:  # a reader passes all fields in their order
-            self._check_names(fields)
-        object.__setattr__(self, "__dict__", fields)
-
-    def _check_names(self, fields: dict[str, Any]) -> None:
         kind = type(self)
         if unknown := fields.keys() - self._names:
             raise TypeError(f"{kind.__name__} has no field {min(unknown)!r}")
         for name in self._names:
             if name not in fields and not hasattr(kind, name):
                 raise TypeError(f"{kind.__name__} needs the field {name!r}")
+        vars(self).update(fields)
+
+    @classmethod
+    def _of(cls, /, **fields: Any) -> Self:
+        """Do the same as the constructor in less time, for a reader, which has all fields."""
+        result = object.__new__(cls)
+        object.__setattr__(result, "__dict__", fields)
+        return result
 
     def _asdict(self) -> dict[str, Any]:
         """Return the fields by name."""

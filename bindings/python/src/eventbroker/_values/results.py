@@ -71,7 +71,7 @@ class PendingRecord(PickledAsTuple, Result, Generic[Payload]):
 
 def read_pending_record(frame: ResultReader) -> PendingRecord[Any]:
     """Return the result in the frame."""
-    return PendingRecord(
+    return PendingRecord._of(
         record=frame.record(),
         member=frame.text(),
         since=frame.number() / 1000 or None,
@@ -139,7 +139,7 @@ class GroupStatus(PickledAsTuple, Result):
 
 def read_group_status(frame: ResultReader) -> GroupStatus:
     """Return the result in the frame."""
-    return GroupStatus(
+    return GroupStatus._of(
         name=frame.text(),
         order=frame.order(),
         members=[frame.text() for _ in range(frame.number())],
@@ -183,7 +183,7 @@ class Blocked(Result):
 
 def read_blocked(frame: ResultReader) -> Blocked:
     """Return the result in the frame."""
-    return Blocked(
+    return Blocked._of(
         by_bytes=frame.number(),
         by_batch=frame.number(),
         for_delays=frame.number(),
@@ -235,7 +235,7 @@ class TopicStatus(PickledAsTuple, Result):
 
 def read_topic_status(frame: ResultReader) -> TopicStatus:
     """Return the result in the frame."""
-    return TopicStatus(
+    return TopicStatus._of(
         partitions=frame.number(),
         capacity=frame.number(),
         full=frame.number(),
@@ -290,7 +290,7 @@ class GroupRecordStatus(Result):
 
 def read_group_record_status(frame: ResultReader) -> GroupRecordStatus:
     """Return the result in the frame."""
-    return GroupRecordStatus(
+    return GroupRecordStatus._of(
         name=frame.text(),
         state=frame.text(),
         attempt=frame.number(),
@@ -331,7 +331,7 @@ class RecordStatus(Result):
 
 def read_record_status(frame: ResultReader) -> RecordStatus:
     """Return the result in the frame."""
-    return RecordStatus(
+    return RecordStatus._of(
         state=frame.text(),
         partition=frame.number(),
         offset=frame.number(),
@@ -381,7 +381,7 @@ class Problem(Result, Generic[Payload]):
 
 def read_problem(frame: ResultReader) -> Problem[Any]:
     """Return the result in the frame."""
-    return Problem(
+    return Problem._of(
         kind=frame.text(),
         topic=frame.text(),
         group=frame.text(),
