@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../case.schema.json
-# The later fields of inspect. A case names only those that it is about.
+# The totals of inspect. A case names only those that it is about.
 system: event
 cases:
   - id: file-keeps-the-later-fields-of-inspect

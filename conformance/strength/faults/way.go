@@ -46,7 +46,7 @@ func withAndWithout(what string, has func(Call) bool, names ...string) []way {
 	}
 }
 
-// kindsOfRecord returns the ways that eb_event_send, eb_event_send_later and eb_event_send_record stand for.
+// kindsOfRecord returns the ways to send at once, for later, and with an id.
 func kindsOfRecord() []way {
 	ofID := []string{surface.ID, surface.Latest, "duplicate"}
 	ofDelay := []string{surface.Delay, surface.NotBefore}
