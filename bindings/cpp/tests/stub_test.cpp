@@ -378,6 +378,7 @@ TEST_F(Stub, SenderWaits) {
 TEST_F(Stub, StartSend) {
     const auto before = system_clock::now() - 1h;
     EXPECT_TRUE(refuses("timeout", [&] { return broker.start_send("t", "x", waiting_for(1ms)); }));
+    EXPECT_TRUE(refuses("id", [&] { return broker.start_send("t", "x", {"k", {}, nullptr}); }));
     EXPECT_EQ(broker.start_send("t", "a", to_partition(2)).stop().at(0), (Receipt{2, 0, false}));
     EXPECT_EQ(broker.start_send("t", "b", to_partition(2, "k")).stop().at(0), (Receipt{2, 1, false}));
     EXPECT_EQ(broker.start_send("t", "c", to_partition(2, "", {{"n", "v"}})).stop().at(0), (Receipt{2, 2, false}));

@@ -81,6 +81,9 @@ bindings/cpp/include/eventbroker/event.hpp:
   - {what: peek drops group, after: eb_event_peek, at: 'topic, «group», partition.value', to: Text("")}
   - {what: backup cuts the path of the file short, at: '«path.size()»', to: «» - 1, on: cpp-file}
 
+bindings/cpp/include/eventbroker/log.hpp:
+  - {what: a call waits for a Logger that is behind, at: '«is_behind» ?', to: 'is_behind && false', test: Stub.ClosingWaitsForTheLoggerUnlessItIsBehind}
+
 bindings/cpp/include/eventbroker/argument.hpp:
   - {what: an option that is false becomes the default, at: 'EB_ON : «EB_OFF»', to: eb_switch(0), test: Stub.OmittedAndGiven}
   - {what: sync_sends of false becomes the default, at: 'EB_SYNC_SENDS : «EB_OFF»', to: '0', test: Stub.SyncOff}
@@ -104,7 +107,7 @@ bindings/cpp/include/eventbroker/send_records.hpp:
   - {what: send drops partition 0, at: 'has_partition = «1»', to: 'given.partition->value(argument) != 0'}
   - {what: send drops the time 0, at: 'has_time = «1»', to: 'given.time->since_1970().count() != 0'}
   - {what: send takes 1970 for the current time, at: 'options.size = «sizeof options»', to: '(options.has_time = 1, «»)', test: Stub.SendWithoutATime}
-  - {what: send takes a null id for none, at: ': «1»;', to: '0'}
+  - {what: send takes a null id for none, at: ': «1»;', to: '0', test: Stub.StartSend}
   - {what: send drops key, at: 'if («given.key»)', to: 'std::nullopt', test: Stub.SendWithoutATime}
   - {what: send drops id, at: 'if («given.id»)', to: 'std::nullopt'}
   - {what: send drops latest, at: '«given.latest»', to: 'false'}
