@@ -14,7 +14,7 @@ from handlers import HANG
 from intercept import InterceptedError, intercept
 
 from eventbroker import EventBroker
-from eventbroker._native import abi
+from eventbroker._native import abi, constants
 
 if TYPE_CHECKING:
     import subprocess
@@ -162,6 +162,12 @@ def test_none_counts_as_omitted(broker: EventBroker) -> None:
         broker.consume("t", "g")
     assert bytes(written[6]) == bytes(default[6])
     assert (default[6].max_attempts, default[6].jitter, default[6].order) == (0, 0, 0)
+
+
+def test_a_written_backoff_of_zero_is_off(broker: EventBroker) -> None:
+    with intercept("event_service") as call:
+        broker.consume("t", "g", backoff=0)
+    assert call[6].backoff_ms == constants.OFF
 
 
 @pytest.mark.parametrize("name", ["workers", "max_attempts", "prefetch"])

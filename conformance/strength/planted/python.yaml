@@ -321,7 +321,7 @@ bindings/python/src/eventbroker/_event/address.py:
 
 bindings/python/src/eventbroker/_values/rules.py:
   - {what: serve cannot switch jitter off, at: 'jitter) or «OFF»', to: '0'}
-  - {what: serve cannot switch backoff off, at: 'backoff) or «OFF»', to: '0'}
+  - {what: serve cannot switch backoff off, at: 'backoff) or «OFF»', to: '0', test: tests/test_at.py::test_a_written_backoff_of_zero_is_off}
   - {what: serve takes a written 0 for the default, at: 'number or «OFF»', to: '0'}
   - {what: serve takes a written -1 for 0, at: '«(number := check_int(name, value)) == OFF»', to: «» and False, test: tests/test_at.py::test_minus_one_is_not_taken_for_off}
   - {what: serve retry_for is too short, at: '«round_up("retry_for", seconds)»', to: '-(-«» // 1000)'}
