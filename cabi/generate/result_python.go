@@ -100,7 +100,8 @@ func (m *pythonModule) writeClass(r result) {
 	case slices.Contains(pythonTuples, r.name):
 		base = "PickledAsTuple, Result"
 	}
-	fmt.Fprintf(m, "\n\nclass %s(%s%s):\n%s\n%s", name, base, generic, docstring("    ", doc, "", note), m.attributes(r))
+	doc = docstring("    ", doc, "", note)
+	fmt.Fprintf(m, "\n\nclass %s(%s%s):\n%s\n%s", name, base, generic, doc, m.attributes(r))
 }
 
 func (m *pythonModule) attributes(r result) string {
@@ -131,7 +132,8 @@ func (m *pythonModule) writeReader(r result) {
 
 // isPythonTuple reports whether the result is still a named tuple. A tuple cannot get later fields.
 func isPythonTuple(r result) bool {
-	return slices.Contains(pythonTuples, r.name) && !slices.ContainsFunc(r.fields, func(f field) bool { return f.later })
+	_, later := r.split()
+	return slices.Contains(pythonTuples, r.name) && later == nil
 }
 
 func pythonName(r result, f field) string { return cmp.Or(pythonNames[r.path(f)], snakeCase(f.name)) }
