@@ -12,7 +12,6 @@ Options, log entries and structs with pointers are classes of ctypes.
 The other structs are layouts, which are read faster.
 """
 # fmt: off
-# ruff: noqa: E501
 
 from ctypes import Structure, c_char, c_char_p, c_int64, c_void_p
 from struct import Struct

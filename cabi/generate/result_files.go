@@ -18,8 +18,7 @@ var (
 	pythonNames  = map[string]string{"History.Duration": "seconds"}
 	pythonLimits = []string{"History.Duration", "History.MaxBytes"} // they are None instead of 0
 
-	javaRecords = []string{"History"}
-	javaInts    = []string{ // other numbers are long; the last two are like those of ConsumerRecord
+	javaInts = []string{ // other numbers are long; the last two are like those of ConsumerRecord
 		"TopicStatus.Partitions", "TopicStatus.Full", "RecordStatus.Partition", "GroupRecordStatus.Attempt",
 	}
 )
@@ -39,11 +38,7 @@ func addResultFiles(files map[string]string, results []result) error {
 	}
 	files[javaFolder+"Results.java"] = javaResults(results)
 	for _, r := range results {
-		code, err := javaType(r)
-		if err != nil {
-			return err
-		}
-		files[javaFolder+publicName(r.name)+".java"] = code
+		files[javaFolder+publicName(r.name)+".java"] = javaType(r)
 	}
 	return nil
 }

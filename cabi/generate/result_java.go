@@ -17,14 +17,6 @@ final class Results {
 %s}
 `
 
-const javaPublicRecord = `%spublic record %s(
-        %s) {
-    /** Copies the lists. */
-    public %[2]s {
-%[4]s    }
-}
-`
-
 const javaHiddenRecord = `
     record %s(
             %s)
@@ -106,42 +98,15 @@ func javaComment(r result, f field, start string) []string {
 }
 
 // javaType returns the file with the public type of a result.
-func javaType(r result) (string, error) {
+func javaType(r result) string {
 	name := publicName(r.name)
 	doc := r.comment("{@link EventBroker#$2}")
-	if slices.Contains(javaRecords, r.name) {
-		return javaRecord(r, doc)
-	}
 	doc = javadoc("", doc+" It is an immutable value, like a record, but a later version may add methods.")
 	methods := eachField(r.fields, "\n", func(f field) string {
 		doc := javadoc("    ", javaComment(r, f, "Returns ")...)
 		return fmt.Sprintf("%s    %s %s();\n", doc, javaSpelling(r, f, "").typeName, javaName(f))
 	})
-	return javaFile(fmt.Sprintf("%spublic sealed interface %s permits Results.%[2]s {\n%s}\n", doc, name, methods)), nil
-}
-
-func javaRecord(r result, doc string) (string, error) {
-	paragraphs := []string{doc, ""}
-	copies := ""
-	for _, f := range r.fields {
-		if f.later {
-			return "", fmt.Errorf("%s: Java has released %s as a record, which cannot grow",
-				r.path(f), publicName(r.name))
-		}
-		paragraphs = append(paragraphs, javaComment(r, f, "@param "+javaName(f)+" ")...)
-		if f.list {
-			copies += fmt.Sprintf("        %s = Check.list(%[1]q, %[1]s);\n", javaName(f))
-		}
-	}
-	doc = javadoc("", paragraphs...)
-	components := javaComponents(r, ",\n        ", "")
-	return javaFile(fmt.Sprintf(javaPublicRecord, doc, publicName(r.name), components, copies)), nil
-}
-
-func javaComponents(r result, separator, prefix string) string {
-	return eachField(r.fields, separator, func(f field) string {
-		return javaSpelling(r, f, prefix).typeName + " " + javaName(f)
-	})
+	return javaFile(fmt.Sprintf("%spublic sealed interface %s permits Results.%[2]s {\n%s}\n", doc, name, methods))
 }
 
 // javaResults returns the class with the hidden records and the readers.
@@ -149,9 +114,10 @@ func javaResults(results []result) string {
 	const public = "io.github.eventbroker." // inside the class, a simple name means the hidden record
 	var out strings.Builder
 	for _, r := range results {
-		if !slices.Contains(javaRecords, r.name) {
-			fmt.Fprintf(&out, javaHiddenRecord, publicName(r.name), javaComponents(r, ",\n            ", public))
-		}
+		components := eachField(r.fields, ",\n            ", func(f field) string {
+			return javaSpelling(r, f, public).typeName + " " + javaName(f)
+		})
+		fmt.Fprintf(&out, javaHiddenRecord, publicName(r.name), components)
 		arguments := eachField(r.fields, ",\n                ", func(f field) string {
 			return javaSpelling(r, f, "").read
 		})

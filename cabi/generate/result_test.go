@@ -38,15 +38,8 @@ func TestCommentsNameTheMissingValueOfEachLanguage(t *testing.T) {
 	require.NoError(t, err)
 	assert.Contains(t, pythonResults(results), `"""When it has ended. It is None before."""`)
 	assert.Contains(t, cppHeader(results, "Status"), "/// When it has ended. It is empty before.\n")
-	java, err := javaType(results[0])
-	require.NoError(t, err)
+	java := javaType(results[0])
 	assert.Contains(t, java, "/** Returns when it has ended. It is null before. */\n    Instant endedAt();")
-}
-
-func TestAReleasedJavaRecordCannotGrow(t *testing.T) {
-	history := result{name: "History", fields: []field{{name: "Cuts", kind: numberKind, later: true}}}
-	_, err := javaType(history)
-	assert.ErrorContains(t, err, "History.Cuts: Java has released TopicHistory as a record")
 }
 
 func TestResultsComeAfterTheirParts(t *testing.T) {

@@ -12,6 +12,15 @@ import java.util.List;
 final class Results {
     private Results() {}
 
+    record TopicHistory(
+            Duration duration,
+            long maxBytes,
+            long records,
+            long bytes,
+            List<Long> oldest,
+            Instant since)
+            implements io.github.eventbroker.TopicHistory {}
+
     static TopicHistory readHistory(ResultReader frame) {
         return new TopicHistory(
                 Duration.ofMillis(frame.number()),

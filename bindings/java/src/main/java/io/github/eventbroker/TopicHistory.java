@@ -7,24 +7,24 @@ import java.util.List;
 
 /**
  * A TopicHistory sums up the settled records that a topic keeps; see {@link EventBroker#retain}. Without any limit, the
- * topic keeps none.
- *
- * @param duration how long the history keeps a record; zero without this limit.
- * @param maxBytes how many bytes the history keeps; 0 without this limit.
- * @param records the number of records in the history.
- * @param bytes the size of these records, as it counts for the limit.
- * @param oldest the offset in each partition at which a group begins if it starts at the oldest record.
- * @param since the earliest time of the partitions' first records in it; null if none has a time.
+ * topic keeps none. It is an immutable value, like a record, but a later version may add methods.
  */
-public record TopicHistory(
-        Duration duration,
-        long maxBytes,
-        long records,
-        long bytes,
-        List<Long> oldest,
-        Instant since) {
-    /** Copies the lists. */
-    public TopicHistory {
-        oldest = Check.list("oldest", oldest);
-    }
+public sealed interface TopicHistory permits Results.TopicHistory {
+    /** Returns how long the history keeps a record; zero without this limit. */
+    Duration duration();
+
+    /** Returns how many bytes the history keeps; 0 without this limit. */
+    long maxBytes();
+
+    /** Returns the number of records in the history. */
+    long records();
+
+    /** Returns the size of these records, as it counts for the limit. */
+    long bytes();
+
+    /** Returns the offset in each partition at which a group begins if it starts at the oldest record. */
+    List<Long> oldest();
+
+    /** Returns the earliest time of the partitions' first records in it; null if none has a time. */
+    Instant since();
 }
