@@ -40,6 +40,9 @@ static void test_defaults_and_entries(void) {
                              "error=\"no\\n\\xff\"") == 0);
     CHECK_EQ(eb_event_service_fail(service, EB_EVENT_IN_HANDLER, 1, NULL, -1, &entry), EB_EVENT_IGNORED);
     CHECK_EQ(entry.level, EB_LOG_NONE);
+    CHECK_EQ(eb_event_service_fail(service, EB_EVENT_IN_HANDLER, 0, S("an offset"), &entry), EB_EVENT_IGNORED);
+    CHECK(strstr(entry.text, "a record is settled too late: ") == entry.text);
+    CHECK_REFUSES(eb_event_service_fail(service, EB_EVENT_IN_ON_ERROR, 1, S("no"), &entry), "source");
     for (int64_t delivery = 2; delivery <= 3; delivery++) {
         CHECK_EQ(next(service, delivery - 1, -1), EB_EVENT_RECORD);
         CHECK_EQ(eb_event_service_fail(service, EB_EVENT_IN_HANDLER, delivery, error, sizeof error, &entry),

@@ -94,7 +94,12 @@ func (s *Service) FailHandler(number int64, err error, reason string) (Verdict, 
 	s.state.mu.Lock()
 	d := s.state.holdings.held.find(number)
 	if d == nil || !d.isOpen() || d.failure != nil {
+		// A wrong number would otherwise let the record pass as handled.
+		isUnknown := d == nil && s.limits.overdue.find(number) == nil && !s.state.isStopping()
 		s.state.mu.Unlock()
+		if isUnknown {
+			return Ignored, s.lateSettlements.Describe(number, Fail, reason)
+		}
 		return Ignored, nil
 	}
 	s.state.holdings.beginCall()
