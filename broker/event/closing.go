@@ -11,6 +11,9 @@ import (
 // Close finishes the work of the broker's services like [Service.Close], but stops them together. It does not wait for
 // the bodies of loops, or for handlers on which a Stop has given up. To leave the records that wait, call Stop first.
 //
+// In a handler, Close cannot wait for that handler. So it finishes no work in memory, and the handler's record comes
+// again in a file or a cluster. To end a program from a handler, cancel the context of [Run] instead.
+//
 // Then Close releases all topics. Calls in progress finish; later calls fail with [broker.ErrClosed]. Closing twice is
 // allowed, and returns nil. A [Topic] or [Consumer] keeps its topic in memory as long as your program refers to it.
 //

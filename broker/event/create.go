@@ -59,7 +59,7 @@ func missedWarning(m base.Missed) *notice.Entry {
 	}}
 }
 
-// A GroupOption is an option of [Broker.CreateGroup]: an [Order] or a [Start].
+// A GroupOption is an option of [Broker.CreateGroup]: an [Order] such as [ByPartition], or a [Start] such as [End].
 type GroupOption = base.GroupOption
 
 // CreateGroup adds one group to a topic that exists, with its own [Order] or [Start]; at most one of each. It returns

@@ -46,7 +46,7 @@ func (d *dispatcher) newDelivery() *service.Delivery {
 	return &h.delivery
 }
 
-// check validates the arguments that [Broker.NewService] does not get.
+// check validates the arguments that newService does not get.
 func (d *dispatcher) check() error {
 	if d.handler == nil && d.batchHandler == nil {
 		return &broker.ArgumentError{Argument: "handler", Reason: "is nil"}

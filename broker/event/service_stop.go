@@ -17,7 +17,7 @@ import (
 //
 // Stop may be called several times. If the caller would wait for itself, as a handler of this service would, Stop
 // returns nil at once: the service leaves the group when its handlers have finished. A handler of another service does
-// wait, so it must hold no lock that this service's handlers need.
+// wait, so it must hold no lock that this service's handlers need. So does a goroutine that a handler has started.
 func (s *Service) Stop(ctx context.Context) (late []*HeldRecord) {
 	for _, d := range s.rules.StopAndWait(ctx, ctx.Done() != nil, currentCaller()).Late {
 		late = append(late, &d.Handler.(*handling).record)

@@ -7,8 +7,8 @@
 //	err = event.Run(ctx, billing)
 //
 // The records of a key are handled in order. If the handler bill returns an error, its record is retried for an hour,
-// and then becomes a dead letter. [github.com/eventbroker/eventbroker/broker/event] has the whole program, the other
-// everyday calls, and an example for each task.
+// and then becomes a dead letter. [github.com/eventbroker/eventbroker/broker/event] has the whole program, and the other
+// everyday calls.
 //
 // A program links NATS only if it asks for clusters, with this import:
 //
