@@ -85,6 +85,9 @@ func (q *logQueue) begin() bool {
 	defer q.mu.Unlock()
 	wasOpen := q.isOpen
 	q.isOpen = true
+	if !wasOpen {
+		clear(q.logging) // a thread of the last queue may have ended with its line
+	}
 	return !wasOpen
 }
 

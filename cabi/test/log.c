@@ -192,6 +192,25 @@ static void test_an_entry_is_logged_at_the_next_call(void) {
     end_empty_queue();
 }
 
+static void *take_one(void *argument) {
+    struct call *c = argument;
+    eb_log entry;
+    c->result = eb_next_log(c->timeout, &entry);
+    return NULL;
+}
+
+static void test_a_new_queue_forgets_a_thread_that_has_ended(void) {
+    struct call reader = {.timeout = LONG_WAIT};
+    begin_queue();
+    CHECK_EQ(write_entry(EB_LOG_INFO, "a", 0), 0);
+    start(&reader, take_one);
+    CHECK_EQ(result_of(&reader), 1);
+    end_empty_queue();
+    begin_queue();
+    CHECK_EQ(eb_write_log(NULL, 0), 1);
+    end_empty_queue();
+}
+
 static void test_the_end_wakes_a_reader(void) {
     struct call reader = {.timeout = LONG_WAIT};
     begin_queue();
@@ -225,6 +244,7 @@ int main(void) {
     test_the_warnings_of_a_service();
     test_a_full_queue();
     test_an_entry_is_logged_at_the_next_call();
+    test_a_new_queue_forgets_a_thread_that_has_ended();
     test_the_end_wakes_a_reader();
     test_the_end_prints_the_rest_and_wakes_a_writer();
     test_without_a_queue();

@@ -37,7 +37,7 @@ bindings/java/src/main/java/io/github/eventbroker/Handle.java:
   - {what: close is not noticed by the handle, at: 'if («isClosed()»)', to: 'false', test: ApiTest#everyMethodRefusesNullAndThenClose}
   - {what: a failed opening keeps the thread of the log, after: 'LogThread.flush();', at: 'removeUser(«user»)', to: new Object(), test: LogThreadTest#theThreadEndsWithTheLastBroker}
 bindings/java/src/main/java/io/github/eventbroker/LogThread.java:
-  - {what: a broker drops log, at: '«!USERS.isEmpty()»', to: 'false'}
+  - {what: a broker drops log, at: 'return «!USERS.isEmpty()»', to: 'false'}
   - {what: close does not wait for the log, at: 'c.writeLog(0, 0)) == «0»', to: '-9', test: LogThreadTest#closeInMemoryWaitsForTheLastEntry}
 bindings/java/src/main/java/io/github/eventbroker/Log.java:
   - {what: log has errors as warnings, at: '? «Level.ERROR» :', to: Level.WARNING, test: WorkerTest#entriesHaveTheirExceptionAndLevel}

@@ -133,14 +133,6 @@ inline std::int64_t not_before_ms(const std::optional<Time> &not_before) {
 template <typename Container>
 using ElementOf = std::decay_t<decltype(*std::begin(std::declval<const Container &>()))>;
 
-inline std::int64_t check_range(const char *option, std::int64_t value, std::int64_t least, std::int64_t most) {
-    if (value < least || value > most) {
-        refuse(option,
-               std::to_string(value) + " is outside " + std::to_string(least) + " through " + std::to_string(most));
-    }
-    return value;
-}
-
 inline std::chrono::milliseconds check_time(const char *option, std::chrono::milliseconds time) {
     if (time < std::chrono::milliseconds(0) || time > std::chrono::hours(24)) {
         refuse(option, std::to_string(time.count()) + " ms is outside 0 through 24 hours");

@@ -39,7 +39,7 @@ struct GroupPartition {
     std::int64_t committed;           ///< offset of the first record that the group has not acknowledged
     std::int32_t lag;                 ///< number of records from there on, plus dead letters that are delivered again
     std::int32_t attempts;            ///< how often the record at committed has failed
-    std::int32_t dead_letters;        ///< number of records that EventBroker::dead_letters returns
+    std::int32_t dead_letters;        ///< number of records that EventBroker::failures returns
     bool in_flight;                   ///< whether a record is in flight
 
     /// When Consumer::next returned that record, since 1970. It is 0 if none is in flight, or if poll() returned it.

@@ -73,14 +73,19 @@ final class LogThread {
     }
 
     private static void run() {
-        do {
-            forward(IDLE);
-        } while (goesOn());
+        while (goesOn()) {
+            // Another class loader or language may have ended the queue. It is begun outside the lock, because the
+            // call may log, and a thread that holds the logger's lock may be opening a broker.
+            if (beginQueue() && !USERS.isEmpty()) {
+                forward(IDLE);
+            }
+        }
     }
 
-    /** Begins the queue again if there are users, because another class loader or language may have ended it. */
+    /** Ends the queue and returns false if no user needs the thread. */
     private static synchronized boolean goesOn() {
-        if (!beginQueue()) {
+        if (USERS.isEmpty() || Log.isShuttingDown()) {
+            endQueue();
             thread = null;
         }
         return thread != null;
