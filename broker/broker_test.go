@@ -101,8 +101,3 @@ func TestCheckPayload(t *testing.T) {
 		assert.EqualError(t, err, "invalid argument: payload: "+test.reason, test.why)
 	}
 }
-
-func TestUnknownTopicSaysWhetherTheNameIsWrong(t *testing.T) {
-	assert.EqualError(t, new(broker.Limits).UnknownTopic("orders"), `invalid argument: topic: "orders" does not exist`)
-	assert.ErrorContains(t, new(broker.Limits).UnknownTopic("a b"), "wrong character")
-}

@@ -185,12 +185,3 @@ func CheckOffset(value int64) error {
 func NegativeOffset(value int64) error {
 	return &ArgumentError{"offset", strconv.FormatInt(value, 10) + " is negative"}
 }
-
-// UnknownTopic returns the [*ArgumentError] for a topic that was not found. It
-// says whether the name is malformed or the topic does not exist.
-func (l *Limits) UnknownTopic(topic string) error {
-	if err := l.CheckName("topic", topic); err != nil {
-		return err
-	}
-	return &ArgumentError{"topic", strconv.Quote(topic) + " does not exist"}
-}

@@ -1,6 +1,7 @@
 package event
 
 import (
+	"cmp"
 	"context"
 
 	"github.com/eventbroker/eventbroker/broker"
@@ -52,7 +53,7 @@ func (d *dispatcher) check() error {
 		return &broker.ArgumentError{Argument: "handler", Reason: "is nil"}
 	}
 	if d.batches != nil {
-		return d.rules.CheckBatches(d.batches.Size, d.batches.Wait)
+		return cmp.Or(d.rules.CheckBatches(d.batches.Size, d.batches.Wait), checkUnit("wait", d.batches.Wait))
 	}
 	return nil
 }

@@ -310,7 +310,7 @@ func stormWorker(ctx context.Context, c *Consumer, leaves, blocksThread bool, ac
 	}
 }
 
-// NextAt refuses the zero time, for which AppendNext takes the current one, and times whose
+// NextAt refuses the zero time, for which next takes the current one, and times whose
 // milliseconds overflow.
 func TestNextAt_RefusesTimes(t *testing.T) {
 	b := brokerWithRecords(t)

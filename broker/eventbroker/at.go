@@ -7,8 +7,8 @@
 //	err = event.Run(ctx, billing)
 //
 // The records of a key are handled in order. If the handler bill returns an error, its record is retried for an hour,
-// and then becomes a dead letter. [github.com/eventbroker/eventbroker/broker/event] has the whole program, and the other
-// everyday calls.
+// and then becomes a dead letter. [github.com/eventbroker/eventbroker/broker/event] has the whole program, and the
+// other everyday calls.
 //
 // A program links NATS only if it asks for clusters, with this import:
 //
@@ -39,9 +39,9 @@ import (
 // a cluster.
 //
 // At fails with [broker.ErrInvalidArgument] if an option is out of range or differs from an existing broker's value, if
-// the broker is missing with NoCreate, or if the address looks mistyped, such as "memory" or "host:4222". For a file with such a name, write "./memory". It
-// also fails like [file.Open], or like Connect of package natscluster: at once with [broker.ErrUnreachable] if no
-// server accepts the connection.
+// the broker is missing with NoCreate, or if the address looks mistyped, such as "memory" or "host:4222". For a file
+// with such a name, write "./memory". It also fails like [file.Open], or like Connect of package natscluster: at once
+// with [broker.ErrUnreachable] if no server accepts the connection.
 func At(ctx context.Context, address string, o Options) (*event.Broker, error) {
 	a, err := addresses.ParseStrictly(address)
 	if err != nil {

@@ -83,8 +83,9 @@ func (o Options) cluster() cluster.Options {
 	}
 }
 
-// Connect returns the event broker of a cluster. The first client chooses the capacity, MaxPayload,
-// Binary and KafkaLimits; with other values, Connect fails with [broker.ErrInvalidArgument].
+// Connect is a part of eventbroker.At, which programs call instead. It returns the event broker of a cluster, and
+// orders a new group by partition. The first client chooses the capacity, MaxPayload, Binary and KafkaLimits; with
+// other values, Connect fails with [broker.ErrInvalidArgument].
 //
 // It fails with [broker.ErrUnreachable] at once if no server accepts the connection, and after the
 // timeout if no replica runs. Once connected, the broker reconnects by itself and ctx has no effect.

@@ -47,8 +47,8 @@ func (a *app) createCommand() *cobra.Command {
 		Short: "create a broker, a topic or groups",
 		Long: `create makes all that is missing, as a program does with "at" and "create": the broker,
 the topic, and groups that are ordered by key. A missing broker or topic needs a GROUP
-or --partitions, so that a typo creates nothing. A new group needs --order if you give
---partitions, or if the topic has a group that is ordered by partition.
+or --partitions. A new group needs --order if you give --partitions, or if the topic has
+a group that is ordered by partition.
 
 What exists already stays as it is, except that --id-window, --retain and
 --retain-bytes also change an existing topic. It asks before the topic forgets ids or

@@ -21,7 +21,7 @@ func findEncoding(text string) (encoding.Encoding, error) {
 		found, _ = ianaindex.IANA.Encoding(text) // has the code pages of DOS
 	}
 	if found == nil || found == encoding.Replacement {
-		return nil, usagef("--encoding %q must be a name such as %s; convert UTF-32 to UTF-8 first", text,
+		return nil, usagef("--encoding %q must be a standard name such as %s; UTF-32 is not supported", text,
 			encodingExamples)
 	}
 	name, _ := htmlindex.Name(found) // empty for a code page of DOS

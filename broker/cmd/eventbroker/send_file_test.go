@@ -75,7 +75,7 @@ func TestSendFile_SendsNothingIfALineIsBad(t *testing.T) {
 		{"a\nb\x00\n\x00", "", "line 2: it has zero bytes"},
 		{"a\n\x92\n", "--encoding shift_jis", "line 2: it is not valid in --encoding shift_jis"},
 		{"\x00a\x00b\x00\n", "--encoding utf-16", "add --encoding utf-16le or utf-16be"},
-		{"a\x00\x00\x00", "--encoding utf-32", "convert UTF-32 to UTF-8 first"},
+		{"a\x00\x00\x00", "--encoding utf-32", "UTF-32 is not supported"},
 		{"\x1f\x8b\x08\x00", "", "compressed, binary"},
 		{"{\"id\": 1}\n{}\n", "--id-field id", "line 2: it lacks the field"},
 		{"{\"k\": 1}\n{}\n", "--key-field k", `line 2: it lacks the field "k" for --key-field`},

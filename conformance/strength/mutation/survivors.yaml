@@ -416,10 +416,6 @@ broker/pubsub/engine:
     Delivery.Settle: {survivors: 1, why: "gap: its warning; the broker and the bindings log it themselves"}
     Delivery.end: {survivors: 1, why: it only frees a timer}
     Delivery.startTimeout: {survivors: 1, why: no timeout is 1 ns}
-    Progress.WithLetters: {survivors: 3, why: "gap: a journal in which only some redeliveries are marked"}
-    markingJournal.unmark: {survivors: 2, why: "gap: a journal that keeps the lists that it has returned"}
-    markingJournal.Save: {survivors: 1, why: it only frees memory}
-    marks: {survivors: 1, why: "gap: a change that redelivers nothing new"}
     New: {survivors: 1, why: no timeout is 1 ns}
     Engine.removeTopics: {survivors: 2, why: it only frees memory}
     cursor.describeRemoval: {survivors: 2, why: "gap: the count in the warning while a redelivery runs"}

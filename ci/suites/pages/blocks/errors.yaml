@@ -297,14 +297,14 @@ broker/docs/troubleshooting.md:
     also:
     - |
       echo text >notes.txt
-      py 'from eventbroker import EventBroker; EventBroker.open("notes.txt")'
+      py 'from eventbroker import EventBroker; EventBroker.at("notes.txt")'
     - |
       py - <<'END'
       import os
       from eventbroker import EventBroker
-      with EventBroker.open("orders.db"):
+      with EventBroker.at("orders.db"):
           os.remove("orders.db-lock")
-          EventBroker.open("orders.db")
+          EventBroker.at("orders.db")
       END
   - starts: … holds the lock
     source: broker/file/lock.go broker/file/open.go broker/file/change.go broker/file/client.go broker/file/call.go
@@ -313,7 +313,7 @@ broker/docs/troubleshooting.md:
       ulimit -f 4000
       py - <<'END'
       from eventbroker import EventBroker
-      with EventBroker.open("orders.db") as broker:
+      with EventBroker.at("orders.db") as broker:
           broker.create("t", 1)
           for _ in range(9):
               broker.send("t", "x" * 1_000_000)
@@ -370,12 +370,12 @@ broker/docs/troubleshooting.md:
       END
   - starts: eventbroker.UnreachableError
     fails: |
-      py 'import eventbroker; eventbroker.EventBroker.connect("nats://127.0.0.1:1", name="n", capacity=1, timeout=1)'
+      py 'import eventbroker; eventbroker.EventBroker.at("nats://127.0.0.1:1/n", timeout=1)'
     also:
     - |
-      py 'import eventbroker; eventbroker.EventBroker.connect("nats://127.0.0.1:1?tls=true", name="n", capacity=1)'
+      py 'import eventbroker; eventbroker.MessageBroker.connect("nats://127.0.0.1:1?tls=true", name="n", max_attempts=1)'
     - |
-      py 'import eventbroker; eventbroker.EventBroker.connect("nats://127.0.0.1:1?token=t", name="n", capacity=1)'
+      py 'import eventbroker; eventbroker.MessageBroker.connect("nats://127.0.0.1:1?token=t", name="n", max_attempts=1)'
   - starts: the servers refuse the replica
     source: broker/cluster/natscluster/refusal.go broker/cluster/natscluster/inbox.go broker/cluster/replica_apply.go broker/cluster/natscluster/server.go broker/cluster/natscluster/natscluster.go
   - starts: 'stream …: it does not exist'
