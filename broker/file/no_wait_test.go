@@ -154,7 +154,8 @@ func TestWithoutWaiting_WithSync(t *testing.T) {
 		must(b.Publish("t", 0, "first"))
 		consumer := must(must(b.Topic("t")).Join("g", "m"))
 		require.ErrorIs(t, trySend(b, "refused"), broker.ErrWouldWait)
-		_, err := private.Next(private.WithSyncLater(t.Context()), consumer, event.Taken{}, nil, 1, &private.NextOptions{})
+		syncsLater := private.WithSyncLater(t.Context())
+		_, err := private.Next(syncsLater, consumer, event.Taken{}, nil, 1, &private.NextOptions{})
 		require.ErrorIs(t, err, broker.ErrWouldWait, "the disk might lack the record")
 		ack := []event.Settlement{must(consumer.Next(t.Context(), nil, 1)).Records[0].Settle(event.Ack)}
 		settles := func() bool {

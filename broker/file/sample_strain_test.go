@@ -126,7 +126,8 @@ func suspectsIn(b *event.Broker, topic string) remote.Suspects {
 func overfill(t *testing.T, b *event.Broker, c *client, topic string, count, size int) (published int) {
 	var senders []*event.Sender
 	for range count {
-		senders = append(senders, must(b.StartSend(topic, strings.Repeat(".", size), event.SendOptions{}, event.Forever)))
+		payload := strings.Repeat(".", size)
+		senders = append(senders, must(b.StartSend(topic, payload, event.SendOptions{}, event.Forever)))
 	}
 	callAsService(c, "overfill", topic)
 	for _, s := range senders {
