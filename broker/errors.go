@@ -46,8 +46,7 @@ var (
 	// before all later calls of this connection, or never.
 	ErrUnknownOutcome = errors.New("unknown outcome")
 
-	// ErrWouldWait means that a call with a context from private.WithoutWaiting would have had to wait. The call changed
-	// nothing.
+	// ErrWouldWait means that a call of C with EB_NO_WAIT would have had to wait. The call changed nothing.
 	ErrWouldWait = errors.New("the call would wait")
 )
 

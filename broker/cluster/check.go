@@ -80,7 +80,8 @@ func (c *check) run(ctx context.Context, begin func(int64) remote.Meter, use fun
 	if m := s.Paged(); m != nil {
 		has := s.Settings[archive.Event]
 		options := broker.Options(has.Limits)
-		intact.Event, err = private.NewFileMachine(has.Limit, options, intact.Blocks, codec.Latest, m.State(codec.Latest))
+		saved := m.State(codec.Latest)
+		intact.Event, err = private.NewFileMachine(has.Limit, options, intact.Blocks, codec.Latest, saved)
 		if err != nil {
 			return err
 		}

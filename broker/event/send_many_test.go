@@ -78,7 +78,7 @@ func TestSendMany_ReservesOnlyTheRoomThatItNeeds(t *testing.T) {
 	assert.EqualValues(t, Full, must(l.Publish(0, "")))
 	offsets := must(l.b.PublishMany("t", []Message{msg(1, ""), msg(1, "")}))
 	assert.Equal(t, []int64{0, Full}, offsets, "the batch needs room for one record of two")
-	assert.Equal(t, Receipt{Partition: 2, Offset: 0}, must(l.Send(t.Context(), "", SendOptions{})), "the turn skips reserved room")
+	assert.Equal(t, Receipt{Partition: 2}, must(l.Send(t.Context(), "", SendOptions{})), "the turn skips reserved room")
 	_, err := l.Send(t.Context(), "", SendOptions{Partition: new(0)})
 	require.ErrorContains(t, err, "keeps its room")
 	_, err = l.SendMany(t.Context(), recordsFor(2, 1), SendManyOptions{})
@@ -86,7 +86,7 @@ func TestSendMany_ReservesOnlyTheRoomThatItNeeds(t *testing.T) {
 	assert.Empty(t, must(l.SendMany(t.Context(), nil, SendManyOptions{})))
 	require.True(t, waits(batch))
 	l.ack(0)
-	requirePublished(t, batch, Receipt{Partition: 0, Offset: 2}, Receipt{Partition: 1, Offset: 1}, Receipt{Partition: 0, Offset: 3})
+	requirePublished(t, batch, Receipt{Offset: 2}, Receipt{Partition: 1, Offset: 1}, Receipt{Offset: 3})
 }
 
 func TestSendMany_AReservationSaysWhichGroupIsBehind(t *testing.T) {
@@ -110,7 +110,7 @@ func TestSendMany_ReservesRoomForRecordsWithoutKeys(t *testing.T) {
 	assert.EqualValues(t, 0, must(l.Publish(2, "")), "the batch leaves room for one record of three")
 	assert.EqualValues(t, Full, must(l.Publish(1, "")))
 	l.ack(0)
-	requirePublished(t, batch, Receipt{Partition: 0, Offset: 2}, Receipt{Partition: 1, Offset: 2}, Receipt{Partition: 2, Offset: 1})
+	requirePublished(t, batch, Receipt{Offset: 2}, Receipt{Partition: 1, Offset: 2}, Receipt{Partition: 2, Offset: 1})
 }
 
 func TestSendMany_WaitsInTheOrderOfArrival(t *testing.T) {

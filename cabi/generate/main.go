@@ -87,5 +87,6 @@ func generate(dir string) (map[string]string, error) {
 		pythonFolder + "abi.py":       pythonSignatures(functions),
 		javaFolder + "Abi.java":       javaClass(code, functions),
 	}
-	return files, addResultFiles(files, results)
+	addResultFiles(files, results)
+	return files, nil
 }

@@ -29,7 +29,7 @@ var (
 )
 
 // addResultFiles adds the types and the readers of the results in each language. Names are relative to cabi.
-func addResultFiles(files map[string]string, results []result) error {
+func addResultFiles(files map[string]string, results []result) {
 	files["../broker/event/results.go"] = goResults(results)
 	files[pythonFolder+"../_values/results.py"] = pythonResults(results)
 	files["../conformance/adapters/native/cpp_results.hpp"] = cppAdapter(results)
@@ -40,7 +40,6 @@ func addResultFiles(files map[string]string, results []result) error {
 	for _, r := range results {
 		files[javaFolder+publicName(r.name)+".java"] = javaType(r)
 	}
-	return nil
 }
 
 // A spelling says how a language declares and reads a field.
