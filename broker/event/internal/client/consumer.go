@@ -55,13 +55,8 @@ func (n *Connection) newConsumer(member base.Member) *Consumer {
 }
 
 // JoinNew adds a member whose name is not in the group yet. From then on, the consumer stands only for this member.
-// If rules is nil, the result does not say what the member owns. Call it before any other method.
+// Call it before any other method.
 func (c *Consumer) JoinNew(ctx context.Context, rules *base.Rules) (added base.Added, err error) {
-	if rules == nil {
-		result, err := AskUntil[protocol.JoinedNew](ctx, c.Connection, protocol.JoinNew, c.named(protocol.Call{}))
-		c.member.Joined = result.Joined
-		return base.Added{Missed: result.Missed}, err
-	}
 	if err := base.CheckOrder(rules.Order); err != nil { // keeps a long text out of the log
 		return added, err
 	}
