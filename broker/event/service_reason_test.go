@@ -59,6 +59,8 @@ func TestServe_APanicHasItsPlaceAndNoneOfOurFrames(t *testing.T) {
 
 func TestConsume_APanicHasItsPlace(t *testing.T) {
 	logged(t)
+	defer func(known func() string) { mainModule = known }(mainModule)
+	mainModule = func() string { return "" } // as with Bazel
 	b := newTopic(t, 1)
 	assert.Panics(t, func() {
 		_ = b.Consume(t.Context(), "t", "g", func(context.Context, *HeldRecord) error {

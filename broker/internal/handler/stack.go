@@ -56,7 +56,7 @@ func (s Stack) findUser(module string) runtime.Frame {
 	innermost := map[string]runtime.Frame{} // path of a package => its first frame
 	var outermost string
 	for frame := range s.frames {
-		if frame.Function == ownPackages+"/event.runBody" { // the rest is outside the loop
+		if frame.Function == ownPackages+"/event.(*dispatcher).callInLoop" { // the rest is outside the loop
 			break
 		}
 		if isHidden(frame) {
