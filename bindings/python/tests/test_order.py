@@ -383,8 +383,13 @@ def test_a_full_partition_holds_up_no_other(path: Path) -> None:
             assert await asyncio.wait_for(other, HANG) == (1, 1)
             assert await asyncio.wait_for(broker.asend("t", "x", partition=1), HANG) == (1, 2)
             assert await asyncio.wait_for(broker.asend("u", "x"), HANG) == (0, 0)
+            # It may replace a record of any partition, so it waits for all earlier sends.
+            latest = asyncio.create_task(broker.asend("t", "x", partition=1, id="a", latest=True))
+            await asyncio.sleep(0)
+            queues = [reference() for reference in send_queues.values()]
+            assert sum(len(queue._unassigned) for queue in queues if queue) == 1
         await broker.aseek("t", "g", 0, 5)
-        assert await asyncio.gather(*waiting) == [(0, 5), (0, 6), (0, 7)]
+        assert await asyncio.gather(*waiting, latest) == [(0, 5), (0, 6), (0, 7), (1, 3)]
 
     with open_indirect(path, 5) as broker:
         broker.create("t", 2)

@@ -13,6 +13,7 @@ python:
   test_repr_names_the_home: [_describe_home]
   # Values that the protocol cannot express
   test_not_a_str: [hint.py, "argument.py type_error:", "argument.py _shorten:", "send_many.py _name_record:"]
+  test_a_wrong_batch_publishes_nothing: ["send_many.py _encode_item: if not issubclass"]
   test_lists_are_copied: ["argument.py copy_bytes:"]
   test_subclasses_of_str_count_by_their_value: ["words.py int32s:", "words.py texts: for"]
   test_at: [PathLike]
@@ -43,6 +44,7 @@ python:
   test_waits_let_other_greenlets_run: [_calls/wait.py]
   test_a_publish_wakes_a_task: [poller.py, time_budget.py]
   test_without_a_sync_no_send_waits: [not owner._syncs]
+  test_a_full_partition_holds_up_no_other: ["send.py partition_key: if options.latest", "sending.py _begin: if not tries"]
   test_a_send_is_withdrawn: [cancellation.py, shield.py, def withdraw(), "sending.py _withdraw:"]
   test_cancels_and_sends_of_other_ids_go_together: # the concurrent cases on python-async-file run these, too
     [send_queue.py, merged_batch.py, ordered_call.py, MergedBatch(, needs_room_by, "sending.py batch_kind:",
@@ -53,11 +55,12 @@ python:
   test_a_cancelled_task_leaves_its_records_to_the_next_loop:
     ["member.py close:", "member.py succeed:", "member.py try_ack:", "batches.py _read_batch:", "topic.py _of:"]
   test_a_loop_ends_during_an_outage: [_is_cluster_loop]
-  test_an_async_handler_waits_for_no_other_service: [_announce_stop(]
+  test_an_async_handler_waits_for_no_other_service: [_announce_stop(, "service.py drain: if at_once"]
   test_a_service_whose_loop_does_not_run: [self._loop.is_closed(), self._loop is not]
   test_the_end_of_the_loop_gives_the_records_back: [_is_aborted, "task_service.py _on_arrival:", _on_task_done]
   test_subscriptions_come_and_go_while_messages_flow: [NOT_CALLED, not_called]
-  test_a_handler_that_exceeds_the_time_out_has_failed: [pubsub_thread.py, "receiver.py close:"]
+  test_a_handler_that_exceeds_the_time_out_has_failed:
+    [pubsub_thread.py, "receiver.py close:", 'else to_milliseconds("handler_timeout"']
   test_drain_serves_the_others_if_something_cannot_be_saved: ["receiver.py drain:"]
   test_a_borrower_waits_in_publish_as_long_as_the_owner: [self._block_timeout is None]
   test_tasks_run_while_a_pubsub_waits: [return await arun(]
