@@ -9,6 +9,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/stretchr/testify/require"
+
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/state"
@@ -17,7 +19,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/pages"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
-	"github.com/stretchr/testify/require"
 )
 
 // pagedSums applies the entries with checkpoints between them, and returns the sum of each checkpoint at the index of
@@ -30,7 +31,7 @@ func pagedSums(t *testing.T, steps []step) []uint64 {
 	sums := make([]uint64, len(steps))
 	for i, next := range steps {
 		e := decoded(next.Entry)
-		isDue := i%17 == 0 && max(running.Level, e.Level()) >= protocol.PagesLevel
+		isDue := i%17 == 0 && max(running.Level, e.Level()) >= codec.Pages
 		if isDue {
 			e.BlockSize = 64 << (i % 7)
 		}

@@ -20,8 +20,6 @@ const (
 	expiryCheck = time.Second
 	// expiryDelay is how long expired data waits for the call of a client.
 	expiryDelay = 500 * time.Millisecond
-	// expiryLevel is the level from which data expires.
-	expiryLevel codec.Level = 5
 )
 
 // An expiry is a call that makes a broker drop what has expired.
@@ -46,7 +44,7 @@ func (r *Replica) dueExpiries() (due []expiry) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	level := r.state.Level // a higher level would stop the replicas of an earlier version
-	if !r.Healthy() || level < expiryLevel {
+	if !r.Healthy() || level < codec.Expiry {
 		return nil
 	}
 	overdue := r.now().Add(-expiryDelay).UnixMilli()

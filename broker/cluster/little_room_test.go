@@ -4,9 +4,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/eventbroker/eventbroker/broker/internal/codec"
-	"github.com/eventbroker/eventbroker/broker/internal/remote"
 	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
 
 // Something else has taken most of the room of the reserve. The topic t has sparse pages. Deleting the topic u frees
@@ -14,7 +14,7 @@ import (
 func TestSpace_CopiesOfSparsePagesFitTheReserveThatIsLeft(t *testing.T) {
 	for _, room := range []int64{35_000, 60_000, 120_000} {
 		inSmallQuota(t, 1<<30, func(t *testing.T, q *quota) {
-			clientLevel = remote.RewriteLevel - 1
+			clientLevel = codec.Rewrites - 1
 			b := q.newBacklogger(1<<30, 1000)
 			clientLevel = codec.Latest
 			must(b.Create("u", 1))

@@ -14,9 +14,11 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
-	"github.com/eventbroker/eventbroker/broker/internal/pages"
 	"github.com/stretchr/testify/assert"
+
+	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/pages"
 )
 
 // A pageStore adds pages to the log of a world.
@@ -136,7 +138,7 @@ func (s *pageStore) all() map[pages.ID][]byte {
 
 // checkpoint orders a checkpoint, which the serving replica stores.
 func (w *world) checkpoint(blockSize int64) {
-	w.store(Entry{Data: protocol.Encode(protocol.PagesLevel, protocol.Batch{BlockSize: blockSize})})
+	w.store(Entry{Data: protocol.Encode(codec.Pages, protocol.Batch{BlockSize: blockSize})})
 	synctest.Wait()
 }
 
@@ -159,6 +161,6 @@ func newIdleReplica() (*Replica, *pageStore) {
 func applyNext(t *testing.T, r *Replica, b protocol.Batch) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	e := Entry{Position: r.state.Position + 1, Time: time.Now(), Data: protocol.Encode(protocol.PagesLevel, b)}
+	e := Entry{Position: r.state.Position + 1, Time: time.Now(), Data: protocol.Encode(codec.Pages, b)}
 	assert.NoError(t, r.apply(t.Context(), e))
 }

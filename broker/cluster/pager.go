@@ -9,6 +9,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/state"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/pages"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
@@ -124,7 +125,7 @@ func (p *pager) openCache(fetch func(name string) ([]byte, error)) {
 	p.state.Reader.Cache = p.cache
 }
 
-func (p *pager) usesPages() bool { return p.store != nil && p.state.Level >= protocol.PagesLevel }
+func (p *pager) usesPages() bool { return p.store != nil && p.state.Level >= codec.Pages }
 
 // isBehind reports whether the last checkpoint is not stored, although the log has grown by enough for the next one,
 // and by at least this many bytes.

@@ -9,6 +9,9 @@ import (
 	"testing"
 	"time"
 
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/event"
@@ -16,8 +19,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/pages"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
-	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
 )
 
 const exportedRecords = 20
@@ -137,7 +138,7 @@ func TestExport_StoresALostPageFromTheCache(t *testing.T) {
 
 func TestExport_ForAnOlderClientLosesNothingOrNamesTheClient(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
-		const older = protocol.PagesLevel - 1
+		const older = codec.Pages - 1
 		b, _ := w.fillForExport()
 		var data bytes.Buffer
 		download := func() error {
@@ -160,7 +161,7 @@ func TestExport_ForAnOlderClientLosesNothingOrNamesTheClient(t *testing.T) {
 func TestExport_WorksForAClientOfLevel7(t *testing.T) {
 	withExporters(t, func(t *testing.T, w *world, count exporter) {
 		w.fillForExport()
-		clientLevel = protocol.PagesLevel
+		clientLevel = codec.Pages
 		defer func() { clientLevel = codec.Latest }()
 		assert.EqualValues(t, exportedRecords, must(count(w, func() {})))
 	})
@@ -185,7 +186,7 @@ func TestExport_ForAnOlderClientLeavesOutTheCrashesOfRecords(t *testing.T) {
 				require.Len(t, take(b, topic, "m"), 1)
 			}
 			lose(c)
-			clientLevel = remote.IncidentLevel - 1
+			clientLevel = codec.Incidents - 1
 			defer func() { clientLevel = codec.Latest }()
 			assert.NoError(t, w.move(&fakeTransport{world: w}, func(m *Move) error {
 				return errorOf(m.Download(t.Context(), func() (io.Writer, error) { return io.Discard, nil }))
@@ -200,7 +201,7 @@ func TestCheck_ForAnOlderClientAfterARewriteOfIDs(t *testing.T) {
 	inSmallQuota(t, 1<<30, func(t *testing.T, q *quota) {
 		q.rewriteIDs()
 		wanted := must(countByCheck(q.world, func() {}))
-		clientLevel = remote.RewriteLevel - 1
+		clientLevel = codec.Rewrites - 1
 		defer func() { clientLevel = codec.Latest }()
 		assert.Equal(t, wanted, must(countByCheck(q.world, func() {})))
 		assert.NoError(t, q.compareReplicas(), "the check has changed the state")

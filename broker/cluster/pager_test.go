@@ -12,12 +12,13 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
-	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
 )
 
 func TestPages_AgreeWithTheModel(t *testing.T) {
@@ -180,14 +181,14 @@ func TestPages_AReplicaThatDiffersLoadsTheStoredState(t *testing.T) {
 
 func TestPages_ConvertAnEarlierLevel(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
-		old := w.connectAt(protocol.PagesLevel-1, &fakeTransport{world: w}, 100)
+		old := w.connectAt(codec.Pages-1, &fakeTransport{world: w}, 100)
 		must(old.Create("t", 1))
 		for i := range 100 {
 			must(old.Publish("t", 0, numbered(i)))
 			synctest.Wait()
 		}
 		require.Empty(t, w.pages.all(), "replicas of the earlier version may still run")
-		must(w.connectAt(protocol.PagesLevel, &fakeTransport{world: w}, 100).Join("t", "g", "m"))
+		must(w.connectAt(codec.Pages, &fakeTransport{world: w}, 100).Join("t", "g", "m"))
 		time.Sleep(10 * time.Second)
 		assert.NotZero(t, must(w.pages.Snapshots(t.Context())).Older.Sum, "no whole snapshot is left")
 		w.restartAll()
@@ -265,7 +266,7 @@ func TestPages_AReplicaThatFallsBehindLoadsASnapshot(t *testing.T) {
 			w.entries = append(w.entries, Entry{
 				Position: uint64(len(w.entries) + 1),
 				Time:     time.Now(),
-				Data:     protocol.Encode(protocol.PagesLevel, protocol.Batch{BlockSize: 64}),
+				Data:     protocol.Encode(codec.Pages, protocol.Batch{BlockSize: 64}),
 			})
 		}
 		w.mu.Unlock()

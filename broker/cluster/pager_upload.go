@@ -34,7 +34,7 @@ func (p *pager) checkpointImports(b *protocol.Batch, level codec.Level) {
 	})
 	switch {
 	case !needsOne || p.store == nil:
-	case level >= protocol.PagesLevel: // in the same entry, because the commit relies on it
+	case level >= codec.Pages: // in the same entry, because the commit relies on it
 		b.BlockSize = p.blockSize()
 	case p.usesPages():
 		p.order()

@@ -97,7 +97,7 @@ func (h *queryHandler) export(ctx context.Context, level codec.Level) func(io.Wr
 // startCheck answers with a snapshot that refers to pages, and keeps these pages as long as the answer.
 func (h *queryHandler) startCheck(p pending, id uint64) {
 	// The client reads the pages by itself. Level 8 has changed no item of a block, but a later level may.
-	if p.level < h.state.Level && h.state.Level > remote.RewriteLevel {
+	if p.level < h.state.Level && h.state.Level > codec.Rewrites {
 		p.answer(&protocol.Answer{Error: remote.NewError(tooOld(p.level, "check or salvage"))})
 		return
 	}

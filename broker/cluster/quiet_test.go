@@ -38,7 +38,7 @@ func (p *process) hasSecret(t *testing.T) bool {
 
 // EX-46.
 func TestQuiet_AReplicaDropsWhatHasExpired(t *testing.T) {
-	for name, level := range map[string]codec.Level{"today's clients": codec.Latest, "an upgrade": expiryLevel} {
+	for name, level := range map[string]codec.Level{"today's clients": codec.Latest, "an upgrade": codec.Expiry} {
 		t.Run(name, func(t *testing.T) {
 			defer func() { clientLevel = codec.Latest }()
 			clientLevel = level

@@ -8,7 +8,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
-	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // maxRefusals is the number of entries in a row that full servers refuse before the replica turns unhealthy.
@@ -93,14 +92,14 @@ func (r *Replica) nextBatch(serial uint64) (data []byte, applied <-chan struct{}
 	if holds := r.space.mustHoldMoves(); (holds || r.space.nextChange != nil) && r.Healthy() {
 		b.Space = r.space.nextChange
 		b.HoldsMoves = holds
-		return protocol.Encode(protocol.PagesLevel, b), appended.applied
+		return protocol.Encode(codec.Pages, b), appended.applied
 	}
 	if r.pager.isOrdered && r.Healthy() { // in an entry of its own, because the requests may have a lower level
 		b.BlockSize, b.Rewrite = r.pager.takeOrder(r.space.roomForCopies())
 		if b.Rewrite.Pages != nil { // only if the state has that level already
-			return protocol.Encode(remote.RewriteLevel, b), appended.applied
+			return protocol.Encode(codec.Rewrites, b), appended.applied
 		}
-		return protocol.Encode(protocol.PagesLevel, b), appended.applied
+		return protocol.Encode(codec.Pages, b), appended.applied
 	}
 	size := overhead
 	level := codec.First

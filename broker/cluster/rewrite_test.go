@@ -300,7 +300,7 @@ func TestRewrite_ShortBlocksLeaveTheirSharedPages(t *testing.T) {
 
 // failAtLevel7 leaves one failing record in each of many pages, and no client. It stops early if the servers are full.
 func (q *quota) failAtLevel7(rounds int) (sent int) {
-	clientLevel = remote.RewriteLevel - 1 // its calls have the same fields
+	clientLevel = codec.Rewrites - 1 // its calls have the same fields
 	b := q.newBacklogger(1<<30, 1000)
 	clientLevel = codec.Latest
 	for range rounds {
@@ -338,7 +338,7 @@ func TestRewrite_AnUpgradeShrinksAnIdleBrokerInShortSteps(t *testing.T) {
 	inSmallQuota(t, 1<<30, func(t *testing.T, q *quota) {
 		sent := q.failAtLevel7(6)
 		require.Greater(t, q.blockBytes(), int64(1_900_000))
-		require.Less(t, q.highestLevel(), remote.RewriteLevel, "the old version can still return")
+		require.Less(t, q.highestLevel(), codec.Rewrites, "the old version can still return")
 
 		q.wrapLog = nil // a quota also fetches each page that it stores
 		q.restartAll()

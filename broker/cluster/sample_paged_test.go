@@ -12,13 +12,14 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/stretchr/testify/require"
+
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/state"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/pages"
-	"github.com/stretchr/testify/require"
 )
 
 // pagedScenes has the scenes that need pages, by the name of their sample.
@@ -173,7 +174,7 @@ func heldMoves(t *testing.T, q *quota) {
 	}
 	time.Sleep(time.Minute)
 	// A replica does this only for faster workers.
-	q.store(Entry{Data: protocol.Encode(protocol.PagesLevel, protocol.Batch{HoldsMoves: true})})
+	q.store(Entry{Data: protocol.Encode(codec.Pages, protocol.Batch{HoldsMoves: true})})
 	require.Empty(t, must(nextOf(b.Broker, 3)))
 	for began := time.Now(); b.acked < b.sent; time.Sleep(300 * time.Millisecond) {
 		require.Less(t, time.Since(began), time.Hour)

@@ -15,6 +15,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/event/private"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/codec/codectest/sparsetest"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
@@ -166,7 +167,7 @@ func (q *quota) rewriteAll(topic string, limits ...int64) {
 	}
 	require.NotEmpty(q.t, b.Rewrite.Pages, topic)
 	for _, b.Rewrite.MaxBytes = range limits {
-		q.store(Entry{Data: protocol.Encode(remote.RewriteLevel, b)})
+		q.store(Entry{Data: protocol.Encode(codec.Rewrites, b)})
 		time.Sleep(time.Second)
 	}
 }

@@ -14,14 +14,15 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/state"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/pages"
-	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
 )
 
 // A quota limits the bytes of a world's entries, snapshots and pages.
@@ -477,7 +478,7 @@ func TestSpace_HistoriesGiveWay(t *testing.T) {
 
 func TestSpace_AConversionThatDoesNotFit(t *testing.T) {
 	inQuota(t, 1<<30, func(t *testing.T, q *quota) {
-		old := q.connectAt(protocol.PagesLevel-1, &fakeTransport{world: q.world}, 1000)
+		old := q.connectAt(codec.Pages-1, &fakeTransport{world: q.world}, 1000)
 		must(old.Create("t", 1))
 		b := &workload{Broker: old, t: t, size: 1000}
 		for range 600 {
@@ -536,7 +537,7 @@ func TestSpace_AnOldClientBacksUpDuringARefusedSend(t *testing.T) {
 		require.NoError(t, sender.open(t.Context()))
 		calls := codec.Latest.Append(nil, [][]byte{codec.Latest.Append(nil, "publish")})
 		must(sender.repeat(t.Context(), sender.next(protocol.PartRequest, calls), false))
-		old := &requestSender{transport: sender.transport, level: protocol.PagesLevel - 1}
+		old := &requestSender{transport: sender.transport, level: codec.Pages - 1}
 		require.NoError(t, old.query(t.Context(), protocol.Query{}, time.Minute, io.Discard))
 	})
 }

@@ -10,6 +10,9 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/event/private"
@@ -17,8 +20,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/pages"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
-	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
 )
 
 // uploadOf returns the archive in the form that package transfer imports.
@@ -125,7 +126,7 @@ func TestImport_OfAnOldClientMovesIntoPages(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		a := w.emptied()
 		w.requireEmpty()
-		clientLevel = protocol.PagesLevel - 1
+		clientLevel = codec.Pages - 1
 		err := w.importArchive(uploadOf(a), unmetered)
 		clientLevel = codec.Latest
 		require.NoError(t, err)

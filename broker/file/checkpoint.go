@@ -47,7 +47,7 @@ func (s *store) decodeCheckpoint(data []byte, ep epoch) (saved checkpoint, level
 	if level > codec.Latest {
 		return saved, 0, newerError(s.path, "level", int(level), int(codec.Latest))
 	}
-	if level < firstLevel || level.Decode(data[1:], &saved) != nil || saved.Start != ep.Start {
+	if level < codec.Files || level.Decode(data[1:], &saved) != nil || saved.Start != ep.Start {
 		return saved, 0, damagedError(s.path, "the checkpoint at byte %d is malformed", ep.Checkpoint.Offset)
 	}
 	return saved, level, nil

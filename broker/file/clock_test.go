@@ -12,6 +12,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/event/private"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
@@ -99,7 +100,7 @@ func TestClock_AWaitingCallNotices(t *testing.T) {
 		return len(c.watchers.all) > 0
 	})
 	require.NoError(t, c.lockedUntil(ctx)(func() error { // any change shows the time that the clock had
-		_, _, err := c.change(&entry{closeFrame, remote.Entry{Time: ahead, Level: remote.ClockLevel}})
+		_, _, err := c.change(&entry{closeFrame, remote.Entry{Time: ahead, Level: codec.MovingWaits}})
 		return err
 	}))
 	assert.Len(t, (<-taken).Records, 1)

@@ -20,9 +20,6 @@ import (
 //   - The janitor replays only if the file has not changed between two polls, so it costs little in a busy file.
 //   - Dropping expired data never raises the level of the file, and an unchanged backup stays unchanged.
 
-// expiryLevel is the level from which data expires.
-const expiryLevel codec.Level = 5
-
 // A janitor holds what a connection remembers between its polls. Only the goroutine of [client.maintain] uses it.
 type janitor struct {
 	// end is the position after the journal's last frame, as the last poll has seen it.
@@ -141,7 +138,7 @@ func (c *client) expire() (due int64, err error) {
 
 // expiryDue is [remote.Expirer.ExpiryDue].
 func (l *localState) expiryDue() int64 {
-	if l.level < expiryLevel {
+	if l.level < codec.Expiry {
 		return remote.Never
 	}
 	return l.machine.(remote.Expirer).ExpiryDue()

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -140,10 +141,10 @@ func TestJanitor_KeepsTheLevelOfTheFile(t *testing.T) {
 	tuned := manual(&fakeDisk{})
 	tuned.slack = 1 << 30
 	b, c := connect(t, path, Options{}, tuned)
-	c.local.level = expiryLevel
+	c.local.level = codec.Expiry
 	visit(t, c)
 	assert.NotZero(t, c.lastChange.Load())
-	assert.Equal(t, expiryLevel, c.local.level)
+	assert.Equal(t, codec.Expiry, c.local.level)
 	kill(b, c) // because the file is not really of that level
 }
 

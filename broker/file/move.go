@@ -17,10 +17,6 @@ import (
 // lock: allocate free space, copy the blocks into it, and write a checkpoint that names the copies. Until that
 // checkpoint nothing refers to the copies, so a kill or a loss of power leaves only free space behind.
 
-// allocationLevel is the level from which all connections obey an allocation. The blocks of a file with a lower level
-// stay.
-const allocationLevel codec.Level = 6
-
 // An allocation is a range of the file, in whose free space only one connection may write. It is in the shared page.
 // Only the holder of the write lock makes an allocation. It lasts while its connection lives, because a stopped process
 // may continue its write at any time.
@@ -90,7 +86,7 @@ func (c *client) blocksToMove(from int64) ([]remote.Block, error) {
 	err := catching(c.path, func() error {
 		ep, _ := c.shared.position()
 		local, err := localStateAt(c.store, ep, ep.Start)
-		if err == nil && local.level >= allocationLevel {
+		if err == nil && local.level >= codec.MovingBlocks {
 			_, err = local.machine.Save(local.level, list)
 		}
 		return err

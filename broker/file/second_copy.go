@@ -6,6 +6,7 @@ import (
 	"math/bits"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 	"github.com/eventbroker/eventbroker/broker/internal/wal"
 )
@@ -23,7 +24,7 @@ func secondCopyEnd(checkpointSize int64) int64 {
 
 // labelOf returns a link to the epoch that follows no frame. With it, a search finds the checkpoint.
 func labelOf(ep epoch) []byte {
-	frame := appendLink(make([]byte, frameHead), ep, firstLevel)
+	frame := appendLink(make([]byte, frameHead), ep, codec.Files)
 	wal.Seal(frame, 0)
 	return frame
 }

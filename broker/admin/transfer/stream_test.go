@@ -164,7 +164,7 @@ func TestArchive_OfAStreamHasTheBytesOfTheCodec(t *testing.T) {
 		data := must(os.ReadFile(path))
 		whole := must(archive.Read(bytes.NewReader(data), codec.Latest))
 		streamed := must(archive.Open(bytes.NewReader(data), codec.Latest))
-		for level := archive.FirstLevel; level <= codec.Latest; level++ {
+		for level := codec.Archives; level <= codec.Latest; level++ {
 			var wanted, got bytes.Buffer
 			err := whole.Write(&wanted, level)
 			require.Equal(t, err, streamed.Write(&got, level), "a level may lack a field that is set")

@@ -14,7 +14,7 @@ type Paged interface {
 	// empties the state machine, so that no record is in memory twice; call Resume next.
 	WriteBlocks(level codec.Level, from BlockReader, to BlockWriter, rewrite Rewrite) []byte
 	// SparsePages returns the pages that a checkpoint with blocks of this size could rewrite, the sparsest first. It
-	// returns nil if they waste little, and below [RewriteLevel]. It reads no block.
+	// returns nil if they waste little, and below [codec.Rewrites]. It reads no block.
 	SparsePages(level codec.Level, blockSize int64) []SparsePage
 	// State returns the state with the records that are in memory, and changes nothing. See also [Lowerer].
 	State(level codec.Level) []byte

@@ -1,11 +1,5 @@
 package remote
 
-import "github.com/eventbroker/eventbroker/broker/internal/codec"
-
-// RewriteLevel is the level from which a checkpoint rewrites sparse blocks: it copies the few items that are still
-// needed into new blocks, and drops the old ones.
-const RewriteLevel codec.Level = 8
-
 // A PageReader is the [BlockReader] of a cluster. Its blocks are in pages, and short blocks may share a page. In a
 // file, each block counts as a page, whose number is the block's offset.
 type PageReader interface {

@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"strings"
 	"unicode"
-
-	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
 
 // Suspects says how the records that may have crashed a process or ended a worker hold up one group.
@@ -21,9 +19,6 @@ type Suspects struct {
 	FirstReturning []RecordName `level:"8"` // the positions of the first ten
 	Address        string       `level:"8"` // of the broker, for their commands; the client sets it
 }
-
-// IncidentLevel is the level from which a record remembers its crashes and its returns.
-const IncidentLevel codec.Level = 8
 
 // ReasonReturn is the reason of a release or a leave with which a service or loop gives back the records of its
 // handlers. Prefetched records and the low-level calls lack this reason, so they count no return.

@@ -18,9 +18,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
 
-// PagesLevel is the level from which the event broker keeps its lists in pages.
-const PagesLevel codec.Level = 7
-
 // ErrFormat means that data comes from a version of this library with a newer format.
 var ErrFormat = errors.New("unknown format")
 

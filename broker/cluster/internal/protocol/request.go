@@ -102,7 +102,7 @@ func DiskFull(level codec.Level) *remote.Error {
 	return &remote.Error{
 		Text: broker.ErrDiskFull.Error() + ": the cluster's servers have no room for more records; " +
 			"work off the backlog, or raise their max_file or max_file_store",
-		Full:     level < PagesLevel,
-		DiskFull: level >= PagesLevel,
+		Full:     level < codec.Pages,
+		DiskFull: level >= codec.Pages,
 	}
 }

@@ -9,14 +9,10 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// digestLevel is the level from which a log has an ID and a running digest. The ID is part of the state, not of the
-// stream, so it survives a backup and needs no permission.
-const digestLevel codec.Level = 3
-
 // extendDigest adds an entry to the digest. The digest covers entries and not results, because
 // versions may differ in the wording of errors.
 func (s *State) extendDigest(e *protocol.Entry) {
-	if s.Level < digestLevel {
+	if s.Level < codec.Digests {
 		return
 	}
 	s.Digest = crc64.Update(s.Sum(), crc64.MakeTable(crc64.ISO), e.Data)
@@ -34,7 +30,7 @@ func (s *State) Sum() uint64 {
 
 // forget records that a session has ended without its client knowing.
 func (s *State) forget(id remote.Session) {
-	if s.Level >= digestLevel {
+	if s.Level >= codec.Digests {
 		s.Forgotten = max(s.Forgotten, id)
 	}
 }

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
-	"github.com/eventbroker/eventbroker/broker/internal/archive"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
@@ -117,13 +116,13 @@ func (s *State) advance(c *Session, level codec.Level, r *protocol.Request) {
 		c.Parts = nil
 		c.IsCut = false
 	case protocol.ImportRequest:
-		if level >= archive.FirstLevel {
+		if level >= codec.Archives {
 			err := s.importArchive(level, append(c.Parts, r.Data...))
 			c.Results = level.Append(nil, remote.NewResult(level, true, err))
 			c.Parts = nil
 		}
 	case protocol.BlocksRequest, protocol.LastBlocksRequest, protocol.CommitRequest:
-		if level >= protocol.PagesLevel {
+		if level >= codec.Pages {
 			err := s.applyUpload(c, level, r.Kind, append(c.Parts, r.Data...))
 			c.Results = level.Append(nil, remote.NewResult(level, true, err))
 			c.Parts = nil
@@ -175,7 +174,7 @@ func (s *State) checkLeases() {
 	for _, client := range slices.Sorted(maps.Keys(s.Sessions)) {
 		c := s.Sessions[client]
 		// An import ends with its lease, because its parts may be as large as a broker.
-		hasArchive := c.System == "" && len(c.Parts) > 0 && s.Level >= archive.FirstLevel
+		hasArchive := c.System == "" && len(c.Parts) > 0 && s.Level >= codec.Archives
 		isImport := hasArchive || !c.Upload.isEmpty()
 		if overdue := s.Clock - c.Renewed - c.Lease; overdue > Retention || (overdue > 0 && isImport) {
 			s.forget(c.ID)

@@ -116,7 +116,7 @@ func (s *State) Apply(e protocol.Entry) (a Applied, err error) {
 
 // setTime sets the log's time. If that time goes back, all waits move with it, so that none gets longer.
 func (s *State) setTime(now time.Time) {
-	if step := now.Sub(s.Time); step <= -time.Millisecond && s.Level >= remote.ClockLevel {
+	if step := now.Sub(s.Time); step <= -time.Millisecond && s.Level >= codec.MovingWaits {
 		for _, m := range s.Machines {
 			m.MoveWaits(step)
 		}

@@ -5,7 +5,6 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
-	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // A record remembers its last crashes, so that they can be taken back; crash.go says when. For example, A crashes its
@@ -22,9 +21,9 @@ import (
 const maxCrashes = 8
 
 // changeIncidents replaces the record's incidents by a changed copy, because snapshots share them. It does nothing
-// below IncidentLevel, or on a full disk.
+// below codec.Incidents, or on a full disk.
 func (c *Crashes) changeIncidents(retries *stored.Retries, change func(*stored.Incidents)) {
-	if c.call.Level < remote.IncidentLevel || c.call.DiskFull {
+	if !c.call.remembersIncidents() || c.call.DiskFull {
 		return
 	}
 	changed := retries.Incidents.Copy()

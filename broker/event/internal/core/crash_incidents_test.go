@@ -9,6 +9,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -155,7 +156,7 @@ func TestAcquittal_CoversTheOverdueHandlersOfOthers(t *testing.T) {
 
 func TestAcquittal_IsNotForOlderLevels(t *testing.T) {
 	inCrashScenes(t, func(t *testing.T, s *crashScene) {
-		s.level = remote.IncidentLevel - 1
+		s.level = codec.Incidents - 1
 		s.crashTwice()
 		s.take(s.m, 1)
 		s.lose()

@@ -515,7 +515,7 @@ func TestOverdue_NeedsDiskOnlyForALongerList(t *testing.T) {
 // CL-04
 func TestProgressRules_BeginInAllGroupsWithOneJoin(t *testing.T) {
 	r := newEmptyReplica(t, 9, broker.Options{MaxBytes: 1000, MaxPayload: 1000})
-	r.level = retriesLevel - 1
+	r.level = codec.Retries - 1
 	r.call(1, func() { block.Must(r.Broker.Create("t", 2)) })
 	m := r.join(1, "g", "m", base.Rules{Order: base.ByKey})
 	r.send(0, "hangs")

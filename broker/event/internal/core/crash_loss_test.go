@@ -10,6 +10,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -23,7 +24,7 @@ func (r *replica) lose() {
 // newOldReplica returns a replica with the rules by which released logs are replayed.
 func newOldReplica(t *testing.T, capacity, partitions int) *replica {
 	r := newReplica(t, capacity, partitions)
-	r.level = remote.ProgressLevel - 1
+	r.level = codec.Progress - 1
 	return r
 }
 
@@ -360,7 +361,7 @@ func TestOldLoss_GivesADeadLetterItsReasonAtEveryLevel(t *testing.T) {
 	r.take(m, 1)
 	r.lose()
 	r.take(m, 1)
-	r.level = handOverLevel - 1
+	r.level = codec.HandOvers - 1
 	r.lose()
 	assert.Equal(t, reasonLost, block.Must(r.Broker.Failures("t", "g"))[0].Reason)
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -63,9 +64,9 @@ func TestReturns_NameARecordAtTheThirdConnection(t *testing.T) {
 		"low-level leave": {func(worker) {}, false},
 		"release":         {func(w worker) { w.end(base.Release, 0, "") }, false},
 		"old client": {func(w worker) {
-			w.level = remote.IncidentLevel - 1
+			w.level = codec.Incidents - 1
 			breakLoop(w)
-			w.level = remote.IncidentLevel
+			w.level = codec.Incidents
 		}, false},
 		"full disk": {func(w worker) {
 			w.diskFull = true
@@ -132,7 +133,7 @@ func TestReturns_AreHiddenFromOlderLevels(t *testing.T) {
 		r.work(base.ByKey, session+1, breakLoop)
 	}
 	require.NotEmpty(t, r.named())
-	r.level = remote.IncidentLevel - 1
+	r.level = codec.Incidents - 1
 	assert.Empty(t, r.named())
 }
 

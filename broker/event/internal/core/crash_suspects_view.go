@@ -25,7 +25,7 @@ func (iso *Isolation) Suspects() (found []remote.Suspects) {
 				iso.describeRestriction(t, g, &s)
 			}
 			// The result of an older level has no fields for returns, so it would list the group without a cause.
-			if iso.call.Level >= remote.IncidentLevel {
+			if iso.call.remembersIncidents() {
 				GroupView{t, g}.describeReturning(&s)
 			}
 			if s.Records > 0 || s.Member != "" || s.Returning > 0 {

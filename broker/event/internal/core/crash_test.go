@@ -10,6 +10,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -38,7 +39,7 @@ func TestCrash_CountsNothingForAPolledRecord(t *testing.T) {
 
 func TestCrash_CountsNothingForAMemberWithoutHandOvers(t *testing.T) {
 	r := newReplica(t, 4, 1)
-	r.level = handOverLevel - 1
+	r.level = codec.HandOvers - 1
 	m := r.join(1, "g", "m", base.Rules{MaxAttempts: 1})
 	r.send(0, "a")
 	r.take(m, 1)

@@ -9,7 +9,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
-	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // delays has the delayed records of a topic (EX-27). No timer publishes them, because a replicated broker reads no
@@ -76,7 +75,7 @@ func (d *delays) addNew(partition int, record stored.Record, id stored.IDHash, w
 	d.add(&delayedRecord{id: id, partition: partition, Delayed: stored.Delayed{
 		Time:     stored.DueTime{Due: when.due, Number: d.last},
 		Record:   record,
-		Relative: when.isRelative && d.replicated.hasLevel(remote.ClockLevel),
+		Relative: when.isRelative && d.replicated.movesWaitsWithClock(),
 	}})
 }
 

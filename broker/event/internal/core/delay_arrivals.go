@@ -4,13 +4,11 @@ import (
 	"slices"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
-	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
 
 // A record keeps the time at which it was sent, so its age includes its delay. To tell how long it has waited for a
 // group, each partition remembers when a few of its delayed records were due. No record has entered the partition
 // before an arrival at or below its offset. So the wait that follows from the arrivals is never too short.
-const arrivalsLevel codec.Level = 5
 
 const (
 	maxArrivals = 16   // of a partition
@@ -19,7 +17,7 @@ const (
 
 // trackArrival remembers when the next record of the partition was due. A full disk has no room for that.
 func (t *topicState) trackArrival(partition int, due int64) {
-	if !t.replicated.hasLevel(arrivalsLevel) || t.diskFullUntil > t.replicated.time() {
+	if !t.replicated.tracksArrivals() || t.diskFullUntil > t.replicated.time() {
 		return
 	}
 	if t.arrivals == nil {

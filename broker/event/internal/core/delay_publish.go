@@ -91,7 +91,7 @@ func (t *topicState) publishFirst(partition int) int {
 	t.removeDelayed(first)
 	t.trackArrival(partition, first.Time.Due)
 	record := first.Record
-	if t.replicated.hasLevel(replayLevel) {
+	if t.replicated.storesDueTimes() {
 		due := first.Time.Due
 		if first.Relative {
 			due = t.broker.onSystemClock(due)

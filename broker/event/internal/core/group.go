@@ -2,7 +2,6 @@ package core
 
 import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
-	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
 
 // A group has the members that divide the partitions among them, and their
@@ -31,7 +30,7 @@ type group struct {
 	revocations revocations // of the replicated broker, or nil
 
 	counters    stored.Counters
-	hasCounters bool // false if the group is older than countersLevel, and no newer client has joined it
+	hasCounters bool // false if the group is older than codec.Counters, and no newer client has joined it
 	hadMember   bool // only a broker in memory reads it, so it is not stored
 
 	dropped []stored.Dropped // by partition; nil until beginTrackingDrops
@@ -57,6 +56,10 @@ func (g *group) endDeliveries(partitions uint64) {
 	}
 }
 
-// countersLevel is the level from which a replicated group has counters. An older group gets them when a client of
-// this level joins.
-const countersLevel codec.Level = 4
+// beginCounters gives a group of an old level its counters, if the current call has their level.
+func (g *group) beginCounters(r *Replicated) {
+	if !g.hasCounters && r.countsSettlements() {
+		g.counters = stored.Counters{}
+		g.hasCounters = true
+	}
+}

@@ -8,9 +8,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
-// replayLevel is explained at [stored.ReplayLevel].
-const replayLevel = stored.ReplayLevel
-
 // A history keeps the records that every group has acknowledged, so that a group can read them again (EX-44). Without a
 // history, the topic deletes these records at once.
 //
@@ -110,7 +107,7 @@ func (b *Broker) checkRetention(r base.Retention) error {
 
 // boundsHistories reports whether a full disk or the option max_bytes limits the size of histories (EX-45, FI-12).
 func (b *Broker) boundsHistories() bool {
-	return b.replicated.isFile() || (b.budget != nil && b.replicated.hasLevel(retriesLevel))
+	return b.replicated.isFile() || (b.budget != nil && b.replicated.budgetBoundsHistories())
 }
 
 // retention returns the limits. h may be nil.
@@ -202,7 +199,7 @@ func (h *history) enter(p *partition, segment stored.Segment, now int64) {
 	p.retainedBytes -= segment.Bytes
 	// Records enter as unsettled, and markSettled then checks them. A call of an earlier level skips that state,
 	// unless an earlier record has it, because the unsettled records must be the last of the history.
-	if p.unsettled > 0 || h.replicated.hasLevel(replayLevel) {
+	if p.unsettled > 0 || h.replicated.historyWaitsForWindows() {
 		p.unsettled += segment.End - p.earliest()
 	}
 	segment.Entered = now

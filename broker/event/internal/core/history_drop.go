@@ -208,7 +208,7 @@ func dropFromLargest(histories iter.Seq[*history]) int64 {
 	if largest == nil {
 		return 0
 	}
-	if largest.replicated.hasLevel(replayLevel) {
+	if largest.replicated.remembersCuts() {
 		largest.CutAt = max(largest.clock.callTime(), 1) // 0 would mean never
 	}
 	bytes := from.dropSegment()

@@ -60,7 +60,7 @@ func (p *partition) resetFreed() {
 	}
 	p.onDisk.Freed = 0
 	replayed := t.groupList.replayed()
-	if (replayed&base.Bit(p.index) != 0 || p.retained() > t.capacity) && t.replicated.hasLevel(replayLevel) {
+	if (replayed&base.Bit(p.index) != 0 || p.retained() > t.capacity) && t.replicated.makesRoomForReplays() {
 		p.onDisk.Freed = stored.BytesBefore(p.useBlocks(0), p.onDisk, t.name, p.index)
 	}
 }

@@ -25,7 +25,7 @@ import (
 func (t *topicState) trackReplay(g *group, p *partition) {
 	offset := g.committed[p.index]
 	isInPast := offset < p.earliest() || p.end()-offset > int64(t.capacity)
-	if isInPast && t.history != nil && t.history.HasLimit() && t.replicated.hasLevel(replayLevel) {
+	if isInPast && t.history != nil && t.history.HasLimit() && t.replicated.makesRoomForReplays() {
 		g.replaying |= base.Bit(p.index)
 		t.mayBeOverfull = true
 	}

@@ -15,7 +15,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-const beforeReplays = replayLevel - 1
+const beforeReplays = codec.Replays - 1
 
 // atLevel makes the calls of do for a client of this level.
 func (r *replica) atLevel(level codec.Level, do func()) {
@@ -54,14 +54,14 @@ func (r *replica) startSend() (waiting int64) {
 
 // EX-50
 func TestReplay_OfAnOldClientStopsTheSenders(t *testing.T) {
-	assert.Zero(t, newReplay(t, replayLevel, kib).startSend())
+	assert.Zero(t, newReplay(t, codec.Replays, kib).startSend())
 	assert.NotZero(t, newReplay(t, beforeReplays, kib).startSend())
 }
 
 // EX-50
 func TestReplay_AnyClientMakesRoomWithRetain(t *testing.T) {
-	for _, level := range []codec.Level{beforeReplays, replayLevel} {
-		r := newReplay(t, replayLevel, 100)
+	for _, level := range []codec.Level{beforeReplays, codec.Replays} {
+		r := newReplay(t, codec.Replays, 100)
 		sender := r.startSend()
 		require.Equal(t, never, r.SenderDue(sender))
 		r.atLevel(level, func() { r.retainBytes(kib) })
@@ -71,7 +71,7 @@ func TestReplay_AnyClientMakesRoomWithRetain(t *testing.T) {
 
 // EX-49
 func TestUnsettled_OnlyForANewClient(t *testing.T) {
-	for level, settled := range map[codec.Level]int64{beforeReplays: 1, replayLevel: 0} {
+	for level, settled := range map[codec.Level]int64{beforeReplays: 1, codec.Replays: 0} {
 		r := newReplica(t, 1, 1)
 		r.retainBytes(kib)
 		m := r.join(1, "g", "m", base.Rules{Order: base.ByKey})
@@ -98,7 +98,7 @@ func TestUnsettled_EndsIfARestoredGroupHasNothingLeft(t *testing.T) {
 
 // EX-47
 func TestStart_KnowsDueTimesOnlyForANewClient(t *testing.T) {
-	for level, lag := range map[codec.Level]int64{beforeReplays: 0, replayLevel: 1} {
+	for level, lag := range map[codec.Level]int64{beforeReplays: 0, codec.Replays: 1} {
 		r := newReplica(t, 1, 1)
 		m := r.join(1, "g", "m", base.Rules{})
 		r.sendLater(3000)
@@ -110,7 +110,7 @@ func TestStart_KnowsDueTimesOnlyForANewClient(t *testing.T) {
 
 // EX-47
 func TestStart_SelectsPublishedRecordsOnlyForANewClient(t *testing.T) {
-	for level, lag := range map[codec.Level]int64{beforeReplays: 0, replayLevel: 1} {
+	for level, lag := range map[codec.Level]int64{beforeReplays: 0, codec.Replays: 1} {
 		r := newReplica(t, 1, 1)
 		r.join(1, "g", "m", base.Rules{})
 		r.call(1, func() { block.Must(new(block.Must(r.Broker.Topic("t"))).Publish(0, "a")) })
@@ -120,7 +120,7 @@ func TestStart_SelectsPublishedRecordsOnlyForANewClient(t *testing.T) {
 
 // EX-47, CL-05
 func TestStart_KnowsTheDueTimeOfARecordThatALossHasPublished(t *testing.T) {
-	for level, lag := range map[codec.Level]int64{beforeReplays: 0, replayLevel: 1} {
+	for level, lag := range map[codec.Level]int64{beforeReplays: 0, codec.Replays: 1} {
 		r := newReplica(t, 1, 1)
 		m := r.join(1, "g", "m", base.Rules{MaxAttempts: 1})
 		r.send(0, "killer")
@@ -159,7 +159,7 @@ func TestStart_FollowsASystemClockThatWasSet(t *testing.T) {
 
 // EX-50
 func TestReplay_MayExceedTheCapacityAfterARestart(t *testing.T) {
-	r := newReplay(t, replayLevel, kib)
+	r := newReplay(t, codec.Replays, kib)
 	r.restart()
 	assert.False(t, r.Snapshot().Topics["t"].Overfull)
 	r.send(0, "beyond the capacity")
@@ -172,7 +172,7 @@ func TestReplay_MayExceedTheCapacityAfterARestart(t *testing.T) {
 
 // EX-50
 func TestReplay_OfANewGroupDependsOnlyOnItsStart(t *testing.T) {
-	r := newReplay(t, replayLevel, kib)
+	r := newReplay(t, codec.Replays, kib)
 	r.now = 2000
 	r.send(0, "last")
 	r.call(1, func() { block.Must(r.Broker.CreateGroupAt("t", "new", 2000, base.ByPartition)) })
@@ -187,7 +187,7 @@ func TestReplay_OfANewGroupMakesRoomForASender(t *testing.T) {
 			r.call(1, func() { _, _, _, _ = r.Broker.CreateWith("t", 0, []string{"g"}, base.ByPartition) })
 		},
 	} {
-		r := newReplay(t, replayLevel, kib)
+		r := newReplay(t, codec.Replays, kib)
 		r.send(0, "beyond the capacity")
 		r.call(1, func() { block.Must(r.Broker.DeleteGroup("t", "g")) })
 		sender := r.startSend()

@@ -196,7 +196,7 @@ var forASecond = base.Retention{Duration: time.Second, MaxBytes: 1 << 30}
 
 // EX-46
 func TestHistory_ASegmentExpiresAfterTheDuration(t *testing.T) {
-	for _, level := range []codec.Level{beforeReplays, replayLevel} {
+	for _, level := range []codec.Level{beforeReplays, codec.Replays} {
 		r := newHistoryReplica(t, 0)
 		r.level = level
 		r.retain("t", forASecond)

@@ -185,7 +185,7 @@ func (w *window) holdsBack(e *entry, offset int64) bool {
 }
 
 func (ids *idState) keyHint(record stored.Record) stored.KeyHint {
-	if !ids.replicated.hasLevel(stored.FindLevel) {
+	if !ids.replicated.hintsKeys() {
 		return 0
 	}
 	return stored.HintOf(record.KeyHash())

@@ -25,11 +25,11 @@ import (
 // the topic remember an old id again, and the other groups can then still tell what they have done with its record.
 const keptRanges = 64
 
-// beginTrackingDrops makes the group track what it drops, if a call of [stored.FindLevel] adds or joins it. Calls of
+// beginTrackingDrops makes the group track what it drops, if a call of [codec.Find] adds or joins it. Calls of
 // earlier levels have tracked nothing, so the outcome of the records before the committed offsets is unknown. From now
 // on, calls of every level are tracked.
 func (g *group) beginTrackingDrops(r *Replicated) {
-	if g.dropped != nil || !r.hasLevel(stored.FindLevel) {
+	if g.dropped != nil || !r.tracksDrops() {
 		return
 	}
 	g.dropped = make([]stored.Dropped, len(g.committed))
@@ -98,7 +98,7 @@ func (ids *idState) trackStart(g *group, partition int) {
 // trackLateness marks the records before the committed offset of a new group as meant only for earlier groups.
 // ids may be nil.
 func (ids *idState) trackLateness(g *group, partition int) {
-	if ids.tracksDrops(g) && ids.replicated.hasLevel(stored.SteadyFindLevel) {
+	if ids.tracksDrops(g) && ids.replicated.tracksLateGroups() {
 		g.dropped[partition].Start = g.committed[partition]
 	}
 }

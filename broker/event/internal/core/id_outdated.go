@@ -36,7 +36,7 @@ func (ids *idState) outdateDeadLetters(record stored.Record, depth int) {
 
 // tracksOutdated is false on a full disk, where a call that needs more disk would fail. ids may be nil.
 func (ids *idState) tracksOutdated() bool {
-	return ids != nil && ids.replicated.hasLevel(stored.SteadyFindLevel) && !ids.replicated.isDiskFull()
+	return ids != nil && ids.replicated.tracksOutdatedLetters() && !ids.replicated.isDiskFull()
 }
 
 func (ids *idState) markOutdated(d *deliveryState, deliveries ...int64) {

@@ -7,12 +7,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
-	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
-
-// lowestHolderLevel is the level from which a waiting duplicate gets the lowest position of the redeliveries with its
-// id. At earlier levels, it gets the position of the oldest dead letter.
-const lowestHolderLevel codec.Level = 7
 
 // redeliveredIDs has the ids of a group's redeliveries, from Redeliver until they are settled (EX-36). It is apart from
 // the topic's table, because an id may belong to a newer record there. The zero value is empty.
@@ -82,7 +77,7 @@ func (r *redeliveredIDs) snapshot() (ids []stored.RedeliveredID) {
 // the position, so that the record does not look settled.
 func (t *topicState) holdID(g *group, record *base.ConsumerRecord) {
 	hash := stored.HashID(record.ID())
-	holds := t.replicated.hasLevel(stored.FindLevel)
+	holds := t.replicated.redeliveriesHoldIDs()
 	if hash.IsZero() || (!holds && g.dropped == nil) {
 		return
 	}
@@ -105,7 +100,7 @@ func (t *topicState) holdID(g *group, record *base.ConsumerRecord) {
 // endWaitsForHeld makes the waiting records duplicates of the new redeliveries with their ids. A sender waits only with
 // an id that the topic does not remember, so no other record has it. The caller must call finish.
 func (t *topicState) endWaitsForHeld(g *group, records []base.ConsumerRecord) {
-	if !t.replicated.hasLevel(stored.FindLevel) || t.ids == nil || len(t.ids.awaited) == 0 {
+	if !t.replicated.redeliveriesHoldIDs() || t.ids == nil || len(t.ids.awaited) == 0 {
 		return
 	}
 	for i := range records {
@@ -114,7 +109,7 @@ func (t *topicState) endWaitsForHeld(g *group, records []base.ConsumerRecord) {
 			continue
 		}
 		at := base.Position{Partition: records[i].Partition, Offset: records[i].Offset}
-		if t.replicated.hasLevel(lowestHolderLevel) {
+		if t.replicated.namesLowestHolder() {
 			at = g.deliveries.redeliveredIDs.held[hash][0]
 		}
 		t.endWaitsFor(hash, base.Receipt{Partition: at.Partition, Offset: at.Offset})

@@ -8,7 +8,6 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
-	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
 
@@ -36,7 +35,7 @@ func TestRedelivery_EndsTheWaitOfItsDuplicate(t *testing.T) {
 
 // EX-36
 func TestRedelivery_OfSeveralGivesAWaitingDuplicateTheLowestPosition(t *testing.T) {
-	for level, partition := range map[codec.Level]int{lowestHolderLevel - 1: 2, lowestHolderLevel: 1} {
+	for level, partition := range map[codec.Level]int{codec.LowestHolder - 1: 2, codec.LowestHolder: 1} {
 		r := newReplica(t, 1, 3)
 		r.setIDWindow(0)
 		m := r.join(1, "g", "m", base.Rules{})
@@ -58,7 +57,7 @@ func TestRedelivery_HoldsItsIDInAGroupOfAnOldClient(t *testing.T) {
 	r := newReplica(t, 1, 1)
 	r.setIDWindow(0)
 	var m base.Member
-	r.atLevel(stored.FindLevel-1, func() { m = r.join(1, "g", "m", base.Rules{}) })
+	r.atLevel(codec.Find-1, func() { m = r.join(1, "g", "m", base.Rules{}) })
 	r.sendAndReject(m)()
 	assert.True(t, r.sendWith(base.SendOptions{ID: "a"}).Position.Duplicate)
 	r.settle(m, r.take(m, 1)[0], base.Ack)

@@ -15,6 +15,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
 
 func (r *replica) sendWith(o base.SendOptions) (sent base.Sent) {
@@ -309,6 +310,6 @@ func TestIDs_AreKeptByTheWindowOfAnyGroup(t *testing.T) {
 // Otherwise the replicas of an earlier release would have another state.
 func TestIDs_OfAnOldClientHaveNoHintOfTheKey(t *testing.T) {
 	r := newReplica(t, 9, 1)
-	r.atLevel(stored.FindLevel-1, func() { r.sendWith(base.SendOptions{ID: "a", Key: "k"}) })
+	r.atLevel(codec.Find-1, func() { r.sendWith(base.SendOptions{ID: "a", Key: "k"}) })
 	assert.Zero(t, r.Snapshot().Topics["t"].IDs.Recent[0].Place.Key)
 }

@@ -52,7 +52,7 @@ type window struct {
 	redeliveries   int   // number of entries that are redeliveries
 	last           int64 // number of the last entry
 	replays        int64 // the records below this offset have come from the history
-	holdsHistory   bool  // these records keep the history from expiring; that needs a call of replayLevel
+	holdsHistory   bool  // these records keep the history from expiring; that needs a call of codec.Replays
 	retriedLast    bool  // the last record that a member with the rule RetryFor has taken came from backingOff
 }
 
@@ -121,7 +121,7 @@ func (w *window) entryRecord(e *entry) stored.Record {
 func (w *window) beginAt(offset int64) {
 	if offset < w.source.earliest() {
 		w.replays = w.source.earliest()
-		w.holdsHistory = w.replicated.hasLevel(replayLevel)
+		w.holdsHistory = w.replicated.historyWaitsForWindows()
 	}
 }
 
@@ -350,7 +350,7 @@ func (k *keyState) removeDisplaced(w *window, e *entry) {
 // updateHeldFrom follows the removal of a record before the head's backlog. reader has the same backlog, and is the
 // entry whose delivery ends if a block is damaged.
 func (w *window) updateHeldFrom(head, reader *entry) {
-	if head.Letter && head.backlog.onDisk.Len() > 0 && w.replicated.hasLevel(replayLevel) {
+	if head.Letter && head.backlog.onDisk.Len() > 0 && w.replicated.historyWaitsForWindows() {
 		head.HeldFrom = w.heldBackAt(reader, 0).Number
 	}
 	w.entries.fix(head)

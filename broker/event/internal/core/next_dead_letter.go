@@ -118,7 +118,7 @@ func (t *topicState) hasRoomForDeadLetter(g *group, partition int, isRedelivery 
 
 func (t *topicState) addDeadLetter(g *group, member string, record base.ConsumerRecord, reason string, now int64) {
 	f := base.Failure{Record: record}
-	if t.replicated.hasLevel(handOverLevel) {
+	if t.replicated.storesCauses() {
 		f.Reason = base.CutReason(reason)
 		f.Member = member
 		f.Time = time.UnixMilli(now)

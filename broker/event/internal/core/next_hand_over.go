@@ -5,15 +5,11 @@ import (
 	"math/bits"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
-	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
 
 // A delivery is in hand-over while its partition has another owner than the member that took it (EX-20). Then
 // this member is its partitionProgress.holder, and the partition is in deliveryState.inHandOver and in
 // member.handingOver. Otherwise the owner holds the delivery, so taking a record stores no holder.
-
-// handOverLevel is the level from which members with rules hand over, and dead letters have causes.
-const handOverLevel codec.Level = 3
 
 // handsOver reports whether the member takes part in hand-overs, and whether its loss counts. A member
 // that has joined a cluster at level 2 has rules, but no HandOver.

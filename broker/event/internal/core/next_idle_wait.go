@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
-	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/namelist"
 )
 
@@ -130,14 +129,11 @@ func (t *topicState) checkIdleWait(g *group, wait *idleWait, cause error) error 
 // lag returns the number of records that the group has not settled, including the delayed records.
 func (t *topicState) lag(g *group) int { return t.delays.len() + t.countUnhandled(g).Records }
 
-// backlogAdviceLevel is the level from which the text of a backlog has advice. A cluster stores it as a result.
-const backlogAdviceLevel codec.Level = 7
-
 // describeBacklog describes the unsettled records of a busy group, and what to do if the cause is known.
 func (t *topicState) describeBacklog(g *group) string {
 	text := t.describeUnsettled(g)
 	switch {
-	case !t.replicated.hasLevel(backlogAdviceLevel):
+	case !t.replicated.advisesOnBacklogs():
 	case g.isPaused():
 		text += "; resume it"
 	case len(g.byName) == 0:

@@ -11,7 +11,7 @@ func (g *group) keepReason(r *Replicated, retries *stored.Retries, reason string
 		return
 	}
 	// No reason is better than the reason of an earlier attempt.
-	if !r.hasLevel(retriesLevel) || r.isDiskFull() {
+	if !r.keepsReasons() || r.isDiskFull() {
 		reason = ""
 	}
 	retries.Reason = reason

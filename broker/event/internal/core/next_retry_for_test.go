@@ -83,7 +83,7 @@ func TestRetryFor_TheThirdLossMakesADeadLetter(t *testing.T) {
 
 // EX-23
 func TestWindow_CountsBackoffsOnlyUntilAMemberOfTheirLevelJoins(t *testing.T) {
-	for _, level := range []codec.Level{retriesLevel, codec.Latest} {
+	for _, level := range []codec.Level{codec.Retries, codec.Latest} {
 		t.Run(fmt.Sprint("level ", level), func(t *testing.T) { testWindowWidens(t, level) })
 	}
 }
@@ -93,7 +93,7 @@ func testWindowWidens(t *testing.T, level codec.Level) {
 	r.call(1, func() { block.Must(r.Broker.Create("t", 1)) })
 	rules := base.Rules{Order: base.ByKey, Backoff: time.Hour}
 	var m base.Member
-	r.atLevel(retriesLevel-1, func() { m = r.join(1, "g", "m", rules) })
+	r.atLevel(codec.Retries-1, func() { m = r.join(1, "g", "m", rules) })
 	// In one call, because the invariants of a large window are slow.
 	takeAll := func(outcome base.Outcome) (count int) {
 		r.call(1, func() {
@@ -127,7 +127,7 @@ func testWindowWidens(t *testing.T, level codec.Level) {
 
 // EX-45
 func TestRetain_OnlyByTimeNeedsItsLevel(t *testing.T) {
-	for level, isValid := range map[codec.Level]bool{retriesLevel - 1: false, retriesLevel: true} {
+	for level, isValid := range map[codec.Level]bool{codec.Retries - 1: false, codec.Retries: true} {
 		r := newEmptyReplica(t, 9, broker.Options{MaxBytes: 1 << 20})
 		r.level = level
 		r.call(1, func() {

@@ -6,12 +6,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
-	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
-
-// retriesLevel is the level of the rule RetryFor, of each record's reason, of windows that do not count back-offs, and
-// of histories that only the broker's max_bytes bounds.
-const retriesLevel codec.Level = 6
 
 const (
 	defaultMaxBackoff = 10 * time.Second

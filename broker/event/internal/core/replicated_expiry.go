@@ -6,14 +6,10 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
-	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
 
 // A client stops its sender when the timeout is over. A client that is dead, stopped or cut off cannot, so the broker
 // also ends the wait itself: before the first call that comes after the deadline.
-
-// expiryLevel is the level from which senders have deadlines, and batches reserve room only during a lease.
-const expiryLevel codec.Level = 5
 
 // stopTime is how many milliseconds a client gets to stop its sender, before other clients make a call for that.
 const stopTime = 100

@@ -56,10 +56,7 @@ func (r *Replicated) claimMember(m base.Member, isNew bool) {
 	}
 	g.claims.Members[m.Name] = claim
 	g.claims.Changed = r.number
-	if !g.hasCounters && r.hasLevel(countersLevel) {
-		g.counters = stored.Counters{}
-		g.hasCounters = true
-	}
+	g.beginCounters(r)
 	r.beginProgressRules()
 }
 

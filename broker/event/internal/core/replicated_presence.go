@@ -23,9 +23,7 @@ import (
 // client stay in their queues, because it may come back, but its batches reserve no room. c needs the level of the log
 // or the file, because a dead letter may publish due records, and lets records enter a history.
 func (r *Replicated) SetPresence(c Call, presence remote.Presence) {
-	if c.Level < replayLevel { // earlier releases ignore the level, so their logs and files must keep this one
-		c.Level = handOverLevel // only members of that level can be lost
-	}
+	c.Level = presenceLevel(c.Level)
 	r.Begin(c)
 	r.Expire()                         // because a dead letter may make room
 	topics := r.Broker.topics.sorted() // a dead letter may make room, so the order affects the result

@@ -1,7 +1,5 @@
 package core
 
-import "github.com/eventbroker/eventbroker/broker/internal/remote"
-
 // A record that keeps failing or crashing must hold up only its own key. But it also uses what all keys share: workers,
 // places in a window, and bytes. For example, if records in a back-off could fill a window, no healthy record would
 // enter it. The progress rules prevent such waits:
@@ -15,16 +13,14 @@ import "github.com/eventbroker/eventbroker/broker/internal/remote"
 // The rules change which record a call gets, and a journal or log of an earlier release must replay with its original
 // results. So a file or a cluster has a switch (CL-04), with these invariants:
 //
-//   - The first join of [remote.ProgressLevel] or above turns the rules on, and no call turns them off.
+//   - The first join of [codec.Progress] or above turns the rules on, as does
+//     [Replicated.raiseLevel]. No call turns them off.
 //   - They then hold in the whole broker, for clients of every level. If the level of each call decided, a watch could
 //     report a record that the following call does not get.
 
-// hasProgressRules reports whether the progress rules hold. r is nil in memory, where they always do.
-func (r *Replicated) hasProgressRules() bool { return r == nil || r.progressRules }
-
-// beginProgressRules turns the rules on if the current call, which is a join, has their level.
+// beginProgressRules turns the rules on if the current call has their level.
 func (r *Replicated) beginProgressRules() {
-	if r.progressRules || !r.hasLevel(remote.ProgressLevel) {
+	if r.progressRules || !r.beginsProgressRules() {
 		return
 	}
 	r.progressRules = true

@@ -7,12 +7,8 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
-	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
-
-// safeRewindLevel is the level from which a seek to the oldest record never skips the records of a window.
-const safeRewindLevel codec.Level = 7
 
 // RepairSeek is Seek of [remote.Repairer]. With onlyPlans, it is PlanSeek.
 func (r *Replicated) RepairSeek(topic, group string, s *remote.Seek, onlyPlans bool) (remote.SeekResult, error) {
@@ -82,7 +78,7 @@ func (t *topicState) planSeek(g *group, s *remote.Seek, partitions []int) (steps
 func (t *topicState) repairTarget(g *group, p *partition, committed int64, s *remote.Seek) (int64, bool, error) {
 	switch s.To {
 	case remote.ToEarliest:
-		if t.history == nil && !t.replicated.hasLevel(safeRewindLevel) {
+		if t.history == nil && !t.replicated.rewindsToWindows() {
 			return p.oldest(), false, nil
 		}
 		return t.seekTarget(g, p, committed, 0)

@@ -9,6 +9,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -220,7 +221,7 @@ func TestRepairSeek_LosesNoRecordOnTheWayBack(t *testing.T) {
 	skip := []remote.SeekStep{step(0, 0, 2, 2, 0)}
 	_, err := r.trySeek(remote.Seek{To: remote.ToEarliest}, false)
 	assert.ErrorContains(t, err, "would lose offset 0")
-	r.level = safeRewindLevel - 1
+	r.level = codec.SafeRewind - 1
 	assert.Equal(t, skip, r.plan(remote.Seek{To: remote.ToEarliest}), "as in the releases")
 	_, err = r.trySeek(remote.Seek{To: remote.ToTime}, true)
 	assert.ErrorContains(t, err, "would lose offset 0")

@@ -66,7 +66,7 @@ func (r *Replicated) SendMany(topic string, records []base.ProducerRecord, mayWa
 
 func (r *Replicated) claimSender(s *Sender) base.Sent {
 	r.senders[r.number] = &ownedSender{Sender: s, session: r.call.Session, call: r.number}
-	if !r.hasLevel(expiryLevel) {
+	if !r.sendersHaveDeadlines() {
 		return base.Sent{Waiting: r.number}
 	}
 	if s.batch != nil {

@@ -3,18 +3,14 @@ package core
 import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
-	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
 
 // A seek or a deletion counts the unhandled records that it gives up, so that its caller can log them (EX-59). Each
 // function must be called before the change. The counts are only results, so no state may depend on them.
 
-// givenUpLevel is the level from which results have these counts.
-const givenUpLevel codec.Level = 8
-
 // countSkipped counts the unsettled records of the group before the positions. Redeliveries outlast a seek.
 func (t *topicState) countSkipped(g *group, to ...base.Position) (skipped base.GivenUp) {
-	if !t.replicated.hasLevel(givenUpLevel) { // an older call must not meet a lost page that it has not met before
+	if !t.replicated.countsGivenUp() { // an older call must not meet a lost page that it has not met before
 		return skipped
 	}
 	for _, p := range to {

@@ -79,12 +79,12 @@ func (p *partition) untimedFrom(at int64) int64 {
 
 // selectsUntimed reports whether the start selects a record that has no time, and that is not settled.
 func (c *clock) selectsUntimed(at int64) bool {
-	return c.calls.hasLevel(replayLevel) && !c.isFuture(at)
+	return c.calls.startsByTime() && !c.isFuture(at)
 }
 
-// isFuture reports whether the start is after the current time. Calls below replayLevel know no future.
+// isFuture reports whether the start is after the current time. Calls below codec.Replays know no future.
 func (c *clock) isFuture(at int64) bool {
-	return c.calls.hasLevel(replayLevel) && c.onOwnClock(at) > c.callTime()
+	return c.calls.startsByTime() && c.onOwnClock(at) > c.callTime()
 }
 
 // findStart returns the offset of the window's first record that the start selects, or limit if that is lower.
@@ -116,7 +116,7 @@ func (t *topicState) seekTarget(g *group, p *partition, committed, start int64) 
 		return offset, false, nil
 	}
 	selected := oldest // the first window-only record that the start asks for, or oldest if there is none
-	if start != 0 && t.replicated.hasLevel(replayLevel) {
+	if start != 0 && t.replicated.startsByTime() {
 		selected = g.window(p.index).findStart(&t.broker.clock, start, oldest)
 	}
 	switch {

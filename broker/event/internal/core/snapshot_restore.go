@@ -7,6 +7,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
 
 // Restore gives a broker without topics the state of [Replicated.Snapshot]. It trusts the state, and keeps parts of it.
@@ -21,6 +22,8 @@ func (r *Replicated) Restore(state *stored.State) {
 		_, _ = b.topics.add(t) // the broker is open, and the name is new
 	}
 	r.progressRules = state.ProgressRules
+	r.level = codec.Level(state.Level)
+	r.call.Level = max(r.call.Level, r.level)
 	r.Isolation.listSuspects()
 	for _, number := range slices.Sorted(maps.Keys(state.Senders)) { // the order of the queues
 		saved := state.Senders[number]

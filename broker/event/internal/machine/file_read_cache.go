@@ -1,7 +1,7 @@
 package machine
 
 import (
-	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -21,14 +21,14 @@ func (m *fileMachine) openReadCache(e *remote.Entry, isReplay bool) {
 	switch {
 	case isReplay:
 		m.readCache.Recall(e.ReadCache)
-	case e.Level >= stored.ReadCacheLevel:
+	case e.Level >= codec.ReadCaches:
 		m.readCache.Record()
 	}
 }
 
 // closeReadCache gives the outcome its read cache. unsaved is the estimate from before the change.
 func (m *fileMachine) closeReadCache(e *remote.Entry, isReplay bool, unsaved int64, out *remote.Outcome) {
-	if out.Effect != remote.Nothing && e.Level >= stored.ReadCacheLevel && !m.readCache.IsEmpty() {
+	if out.Effect != remote.Nothing && e.Level >= codec.ReadCaches && !m.readCache.IsEmpty() {
 		m.searches += m.readCache.DelayedSearches()
 		if !isReplay {
 			// A payload that moves from a block into memory must be saved again, so the estimate shows it.

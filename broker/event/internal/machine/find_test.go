@@ -102,7 +102,7 @@ func (read readerFunc) Get(b remote.Block) (string, error) { return read(b) }
 
 // EX-55. The calls of that level must leave a state that can be saved at it.
 func TestFind_ReadsTheDeadLettersOfAnEarlierLevel(t *testing.T) {
-	f := newSavedFileAt(t, stored.FindLevel-1, 1, base.ByPartition)
+	f := newSavedFileAt(t, codec.Find-1, 1, base.ByPartition)
 	f.sendIDs(0, 8, ownKey)
 	deliveries := f.rejectEveryOther()
 	f.call(protocol.Call{Op: "discard", Group: "g", Deliveries: deliveries[2:3]}, nil)
@@ -426,10 +426,10 @@ func TestFind_ReadsOnlyTheBacklogOfItsKey(t *testing.T) {
 // EX-55. The calls of earlier releases track nothing until a client of this level has joined the group.
 func TestFind_DoesNotGuessAboutTheCallsOfAnEarlierLevel(t *testing.T) {
 	for _, order := range []base.Order{base.ByPartition, base.ByKey} {
-		f := newSavedFileAt(t, stored.FindLevel-1, 1, order)
+		f := newSavedFileAt(t, codec.Find-1, 1, order)
 		// It gives 4 records the states dropped, handled, waiting and dropped.
 		endRecords := func(first int) {
-			f.level = stored.FindLevel - 1
+			f.level = codec.Find - 1
 			f.sendIDs(first, 3, ownKey)
 			deliveries := f.rejectEveryOther()
 			f.sendIDs(first+3, 1, ownKey)

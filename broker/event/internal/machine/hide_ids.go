@@ -5,13 +5,10 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
 
-// idLevel is the level from which records have ids.
-const idLevel codec.Level = 5
-
-// hideIDs removes the ids from the records of a result for a client below idLevel, which may fail to read such
+// hideIDs removes the ids from the records of a result for a client below codec.IDs, which may fail to read such
 // attributes. Only a cluster has such clients. It changes and returns the result.
 func hideIDs(level codec.Level, result any) any {
-	if level >= idLevel {
+	if level >= codec.IDs {
 		return result
 	}
 	hide := func(r *base.ConsumerRecord) { r.Attributes = base.WithoutID(r.Attributes) }

@@ -11,6 +11,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/machine"
 	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -82,7 +83,7 @@ func TestHistory_ACallWithoutAnEffectLeavesNoTrace(t *testing.T) {
 	f.retain(time.Minute)
 	f.handle(1)
 	f.call(protocol.Call{Op: "seek_to", Group: "g"}, nil)
-	late := remote.Entry{Time: time.UnixMilli(f.now).Add(time.Hour), Level: remote.ClockLevel}
+	late := remote.Entry{Time: time.UnixMilli(f.now).Add(time.Hour), Level: codec.MovingWaits}
 	late.Call = encodeFor(protocol.Call{Op: "expire_sends"})
 	assert.Equal(t, remote.Nothing, f.saved.Try(late).Effect)
 	f.settle(f.take(), base.Ack)

@@ -13,7 +13,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
 	"github.com/eventbroker/eventbroker/broker/event/internal/machine"
 	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
-	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
@@ -91,7 +90,7 @@ func TestHistory_KnowsTheFirstRecordBehindARedelivery(t *testing.T) {
 		f.settle(redelivered, base.Ack)
 		assert.EqualValues(t, 2, f.take()[0].Offset)
 
-		old, _ := newHeldRedelivery(t, stored.ReplayLevel-1, isSecond)
+		old, _ := newHeldRedelivery(t, codec.Replays-1, isSecond)
 		old.checkpoint() // it fails if HeldFrom is set
 	}
 }

@@ -28,8 +28,6 @@ import (
 const (
 	trialPartitions = 3
 	trialCapacity   = 3
-
-	handOverLevel codec.Level = 3
 )
 
 // A trial makes random calls, losses and outages, which the kit's model does not have. It predicts which
@@ -92,7 +90,7 @@ func TestMachine_RandomLossesAndOutages(t *testing.T) {
 			for step := range 1000 {
 				switch step {
 				case 100: // until now, the snapshots had to fit the older level
-					x.level = remote.ProgressLevel - 1
+					x.level = codec.Progress - 1
 				case 400:
 					x.level = codec.Latest
 				}
@@ -209,7 +207,7 @@ func (x *trial) join(m trialMember, c protocol.Call) {
 	if x.IntN(8) == 0 {
 		c.Op = "join_new"
 		c.Rules = nil
-	} else if x.levelOf(m.session) >= handOverLevel {
+	} else if x.levelOf(m.session) >= codec.HandOvers {
 		c.Rules.HandOver = time.Duration(1+x.IntN(400)) * time.Millisecond
 		rules = c.Rules
 	}
@@ -284,7 +282,7 @@ func (x *trial) lose(f *flight, suspect, isAlone bool) bool {
 	s := x.heads[f.head]
 	limit := cmp.Or(f.rules.MaxAttempts, event.NoLimit)
 	s.failures++
-	if x.level >= remote.IncidentLevel {
+	if x.level >= codec.Incidents {
 		s.crashes = append(s.crashes, x.crash)[max(len(s.crashes)-7, 0):]
 	}
 	hasRoom := f.redelivery || x.group(f.group).Places[f.partition].Letters < trialCapacity
@@ -378,7 +376,7 @@ func (x *trial) settle(m trialMember, s base.Settlement, result int) {
 	}
 	if deadLetter, dead := x.failures()[s.Delivery]; dead {
 		hasCause := deadLetter.Member == m.name()
-		require.Equal(x.t, x.levelOf(m.session) >= handOverLevel, hasCause, "only a newer client leaves a cause")
+		require.Equal(x.t, x.levelOf(m.session) >= codec.HandOvers, hasCause, "only a newer client leaves a cause")
 	}
 	delete(x.flights, s.Delivery)
 	if s.Outcome == base.Ack || result == base.DeadLettered || (s.Outcome == base.Reject && result == base.Settled) {

@@ -23,7 +23,7 @@ func (m *stateMachine) survey(blockSize int64) *block.Survey {
 }
 
 func (m *stateMachine) SparsePages(level codec.Level, blockSize int64) (pages []remote.SparsePage) {
-	if level < remote.RewriteLevel {
+	if level < codec.Rewrites {
 		return nil
 	}
 	if sparse, isWorthIt := m.survey(blockSize).SparsePages(); isWorthIt {
@@ -48,7 +48,7 @@ func (m *stateMachine) planOrdered(order remote.Rewrite, to remote.BlockWriter) 
 // plan returns the plan of a file's checkpoint, or nil.
 func (m *fileMachine) plan(level codec.Level, to remote.BlockWriter) *block.Plan {
 	blockSize, small := to.Sizes()
-	if level < remote.RewriteLevel || small == 0 { // the disk is full
+	if level < codec.Rewrites || small == 0 { // the disk is full
 		return nil
 	}
 	s := m.survey(blockSize)

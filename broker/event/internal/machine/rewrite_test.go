@@ -64,7 +64,7 @@ func TestRewrite_ChangesNoResult(t *testing.T) {
 			for i, rewrite := range []remote.Rewrite{{}, all} {
 				m, b := replicas[i], blocks[i]
 				b.next = map[int64]string{}
-				level := remote.RewriteLevel - 1 + codec.Level(i)
+				level := codec.Rewrites - 1 + codec.Level(i)
 				rest := m.WriteBlocks(level, b, b, rewrite)
 				b.blocks = b.next
 				require.NoError(t, m.Resume(level, b, rest))
@@ -100,7 +100,7 @@ const sparseBlock = 4 << 10
 var sparseOptions = broker.Options{KafkaLimits: true, MaxPayload: 1 << 20}
 
 func newSparseFile(t *testing.T) *sparseFile {
-	f := &sparseFile{t: t, level: remote.RewriteLevel - 1, now: time.UnixMilli(1e12)}
+	f := &sparseFile{t: t, level: codec.Rewrites - 1, now: time.UnixMilli(1e12)}
 	f.mapBlocks = &mapBlocks{complete: sparseBlock, small: 128}
 	f.load(nil)
 	f.call(protocol.Call{Op: "create", Count: 1}, nil)
@@ -332,7 +332,7 @@ func TestRewrite_ShrinksTheBlocksOfAnEarlierLevel(t *testing.T) {
 			require.Greater(t, f.size(), limit)
 			require.Nil(t, f.machine.SparsePages(f.level, sparseBlock))
 
-			f.level = remote.RewriteLevel
+			f.level = codec.Rewrites
 			f.settle()
 			assert.Less(t, f.size(), limit)
 			assert.True(t, bytes.Equal(want, f.backup()))
@@ -346,7 +346,7 @@ func TestRewrite_FindsLongRemovedItemsBesideABacklog(t *testing.T) {
 	f.removeLongLetters("discard", sparseBlock)
 	f.send(1000, sparseBlock, plain)
 	before := f.size()
-	f.level = remote.RewriteLevel
+	f.level = codec.Rewrites
 	f.settle()
 	assert.Less(t, f.size(), before-150*sparseBlock)
 }
@@ -371,7 +371,7 @@ func TestRewrite_WorkGrowsLinearlyWithTheFailingRecords(t *testing.T) {
 		f.send(4*failing, 200, plain)
 		f.work(failEvery(4))
 		f.checkpoint()
-		f.level = remote.RewriteLevel
+		f.level = codec.Rewrites
 		return f.settle()
 	}
 	assert.Less(t, written(10_000), 15*written(1000))
@@ -386,11 +386,11 @@ func TestRewrite_AReplicaJudgesByTheNumberOfItems(t *testing.T) {
 		replica := block.Must(machine.New(1e6, sparseOptions)).(remote.Paged)
 		require.NoError(t, replica.Resume(f.level, f, block.Must(f.machine.Save(f.level, f))))
 		f.blocks = f.next
-		assert.Nil(t, replica.SparsePages(remote.RewriteLevel, sparseBlock))
+		assert.Nil(t, replica.SparsePages(codec.Rewrites, sparseBlock))
 		before := f.count
 		all := remote.Rewrite{Pages: slices.Collect(maps.Keys(f.blocks)), MaxBytes: 1e6}
 		f.next = map[int64]string{}
-		replica.WriteBlocks(remote.RewriteLevel, f, f, all)
+		replica.WriteBlocks(codec.Rewrites, f, f, all)
 		assert.Equal(t, before, f.count)
 	}
 }
@@ -433,7 +433,7 @@ func TestRewrite_KeepsAForgottenIDHidden(t *testing.T) {
 	sparseScenes["ids that outlive their window in a backlog"](f)
 	f.call(protocol.Call{Op: "forget", ID: "2500"}, nil)
 	f.checkpoint()
-	f.level = remote.RewriteLevel
+	f.level = codec.Rewrites
 	f.settle()
 	var sent base.Sent
 	f.call(protocol.Call{Op: "send", Send: new(withID(2500))}, &sent)
@@ -455,7 +455,7 @@ func TestRewrite_LimitsTheBytesThatItReallyCopies(t *testing.T) {
 	}
 	f.checkpoint()
 	f.call(discard, nil)
-	f.level = remote.RewriteLevel
+	f.level = codec.Rewrites
 	require.NotNil(t, f.machine.SparsePages(f.level, sparseBlock))
 	f.settle()
 }
@@ -468,7 +468,7 @@ func TestRewrite_PassesDamagedBlocks(t *testing.T) {
 			f.checkpoint()
 			want := f.backup()
 			before := f.size()
-			f.level = remote.RewriteLevel
+			f.level = codec.Rewrites
 			f.damaged = map[int64]bool{}
 			for offset := range f.blocks {
 				f.damaged[offset] = offset%3 == 0

@@ -96,7 +96,7 @@ func TestScan_RestoresTheSameBrokerAsTheWholeSnapshot(t *testing.T) {
 			backup := encodeStream(exported)
 			require.Equal(t, codec.Latest.Append(nil, decodeState(backup)), backup)
 			// From level 8 on, a checkpoint drops more forgotten ids from memory than a scan does. No call shows that.
-			whole := block.Must(restoreBackup(backup, s, false, remote.RewriteLevel-1))
+			whole := block.Must(restoreBackup(backup, s, false, codec.Rewrites-1))
 			thinned := block.Must(restoreBackup(backup, s, false, codec.Latest))
 			scanned := block.Must(restoreBackup(backup, s, true, codec.Latest))
 			for step := 150 * round; step < 150*(round+1); step++ {

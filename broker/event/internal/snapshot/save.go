@@ -47,13 +47,13 @@ func writeTopic(
 	for i := range t.Partitions {
 		writeEntries(entriesOf(t, groups, i), written.Log(i), w, level)
 	}
-	if t.History != nil && level < stored.ReplayLevel { // a copy with other partitions may have opened records
+	if t.History != nil && level < codec.Replays { // a copy with other partitions may have opened records
 		t.History.Open = nil
 	}
 	delayed := delayedIDs(t)
 	reader := &topicReader{topic: t, blocks: written, from: w.From}
 	var thinner *idThinner
-	if t.IDs != nil && level >= remote.RewriteLevel {
+	if t.IDs != nil && level >= codec.Rewrites {
 		thinner = newIDThinner(reader, delayedReads)
 	}
 	if t.Delays != nil {
@@ -137,7 +137,7 @@ func writeEntries(entries []*stored.Entry, log *block.Queue, w *block.Writer, le
 	var numbers []int64            // for each unsaved entry: the index of its record
 	index := map[recordKey]int64{} // the indexes in records
 	for _, e := range entries {
-		if e.State.Letter && len(e.Backlog) > 0 && e.Shelved == nil && level >= stored.ReplayLevel {
+		if e.State.Letter && len(e.Backlog) > 0 && e.Shelved == nil && level >= codec.Replays {
 			e.State.HeldFrom = e.Backlog[0].Number
 		}
 		if len(e.Backlog) > 0 || e.Shelved != nil {
@@ -171,7 +171,7 @@ func writeEntries(entries []*stored.Entry, log *block.Queue, w *block.Writer, le
 	for i, e := range unsaved {
 		relocate(e, &written, numbers[i])
 	}
-	if level < stored.IDHintLevel {
+	if level < codec.IDHints {
 		for _, e := range entries {
 			e.State.Stored.ID = stored.UnknownID
 		}

@@ -122,7 +122,7 @@ func newDeadBlocks(
 // writeFilter returns a [stored.DeadLetterBlock.Filter]. It has a block of its own, so that checkpoints stay short.
 func writeFilter(ids []stored.ID, w *block.Writer, level codec.Level) *remote.Block {
 	switch {
-	case level < stored.FindLevel:
+	case level < codec.Find:
 		return nil
 	case len(ids) == 0:
 		return &remote.Block{}

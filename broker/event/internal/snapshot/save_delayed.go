@@ -34,7 +34,7 @@ func writeRun(records []stored.Delayed, old []stored.Run, w *block.Writer, level
 	for _, r := range old {
 		runSize := r.Records.Size()
 		isHalfCancelled := r.Gaps >= r.Len()
-		if level < remote.RewriteLevel {
+		if level < codec.Rewrites {
 			runSize = runSize * int64(r.Len()) / int64(r.Records.Len())
 		} else { // the plan thins longer runs, because that bounds the reads
 			isHalfCancelled = isHalfCancelled && len(r.Records.Blocks) == 1
@@ -62,7 +62,7 @@ func newRun(records []stored.Delayed, w *block.Writer, level codec.Level) stored
 			run.AddID(records[i].Time)
 		}
 	}
-	for i := 0; level >= stored.FirstsLevel && i < len(run.Records.Blocks); i++ {
+	for i := 0; level >= codec.Firsts && i < len(run.Records.Blocks); i++ {
 		run.AddFirst(records[run.Records.Blocks[i].First].Time)
 	}
 	return run

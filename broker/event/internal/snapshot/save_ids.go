@@ -25,7 +25,7 @@ func delayedIDs(t stored.Topic) (ids []stored.ID) {
 }
 
 // writeIDs moves the recent ids and the ids of the new delayed records into the tree of runs; see [stored.RootNode].
-// The topic's records must be in blocks already. thinner is nil below [remote.RewriteLevel].
+// The topic's records must be in blocks already. thinner is nil below [codec.Rewrites].
 func writeIDs(t *topicReader, delayed []stored.ID, thinner *idThinner, w *block.Writer) {
 	ids := t.topic.IDs
 	complete, small := w.To.Sizes()

@@ -9,7 +9,6 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
-	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -31,12 +30,7 @@ type Run struct {
 	Firsts []byte `level:"6"`
 }
 
-const (
-	// FirstsLevel is the level of [Run.Firsts].
-	FirstsLevel codec.Level = 6
-
-	dueTimeBytes = 2 * numberBytes
-)
+const dueTimeBytes = 2 * numberBytes
 
 // AddFirst appends the time of the next block to the Firsts of a new run.
 func (r *Run) AddFirst(t DueTime) { r.Firsts = appendNumber(appendNumber(r.Firsts, t.Due), t.Number) }

@@ -4,15 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"sort"
-
-	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
-
-// FindLevel is the level from which a group tracks what it drops, and the ids of its redeliveries and dead letters.
-const FindLevel codec.Level = 6
-
-// SteadyFindLevel is the level from which a group tracks where it has begun, and which dead letters are outdated.
-const SteadyFindLevel codec.Level = 7
 
 // Dropped says which settled records of a partition a group has not handled (EX-55). It never has a record that the
 // group has yet to read, or has in a window, so an acknowledgement need not change it.

@@ -1,11 +1,5 @@
 package stored
 
-import "github.com/eventbroker/eventbroker/broker/internal/codec"
-
-// ReplayLevel is the level from which a history waits for the records of windows, makes room for a replay, knows when
-// delayed records were due, and remembers that it was cut short.
-const ReplayLevel codec.Level = 6
-
 // A History describes the records that a topic keeps after all groups have acknowledged them (EX-44). They stay in the
 // first part of each partition's log, so entering the history and replaying it move no record. Only their division into
 // segments is stored here; package core has the rules.

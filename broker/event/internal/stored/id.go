@@ -8,7 +8,6 @@ import (
 	"unsafe"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
-	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
 
 // IDBudget is the number of bytes that the option MaxBytes counts for an id during its window (EX-38).
@@ -129,9 +128,6 @@ func (h KeyHint) Fits(keyHash uint64) bool { return h == 0 || h == HintOf(keyHas
 
 // An IDHint is a short hash of an id. It tells which entries of a window may have the id, without reading their blocks.
 type IDHint int32
-
-// IDHintLevel is the level from which a [Location] has an IDHint.
-const IDHintLevel codec.Level = 7
 
 // These hints belong to no id.
 const (

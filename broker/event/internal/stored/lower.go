@@ -2,13 +2,12 @@ package stored
 
 import (
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
-	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // LowerTo removes the counts of level 8 if the level is lower. Otherwise one crash, stop or rewrite would keep the
 // clients of that level from making a backup or a check.
 func (s *State) LowerTo(level codec.Level) {
-	if level >= remote.IncidentLevel {
+	if level >= codec.Incidents {
 		return
 	}
 	for name, t := range s.Topics {

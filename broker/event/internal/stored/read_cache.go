@@ -7,12 +7,8 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
-	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
-
-// ReadCacheLevel is the level from which a call of a file has a read cache.
-const ReadCacheLevel codec.Level = 6
 
 // maxCachedReads limits the read cache of one call. A call that has read more is cheaper as a checkpoint.
 const maxCachedReads = 8 << 10

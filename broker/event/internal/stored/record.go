@@ -35,9 +35,6 @@ const (
 	MovedItemOverhead = RecordItemOverhead + 2*numberBytes
 )
 
-// boundLevel is the level of [block.Span.Bound].
-const boundLevel codec.Level = 5
-
 // RecordOf returns the content of a dead letter.
 func RecordOf(r *base.ConsumerRecord) Record {
 	return Record{Text: r.Payload + string(r.Attributes), Attributes: int32(len(r.Attributes))}
@@ -117,13 +114,13 @@ func RecordIn(item []byte) Record {
 // DescribeRecords returns [block.Writer.Describe] for a log. It sets only the fields that the level has, because a
 // backup, a copy or a salvage keeps the level of its file.
 func DescribeRecords(level codec.Level) func(*block.Span, []byte) {
-	if level < boundLevel {
+	if level < codec.Histories {
 		return nil
 	}
 	return func(s *block.Span, item []byte) {
 		r := RecordIn(item)
 		isFirst := s.Bound == 0
-		isTimed := r.Attributes != 0 && level >= ReplayLevel
+		isTimed := r.Attributes != 0 && level >= codec.Replays
 		s.Timed = (isFirst || s.Timed) && isTimed
 		s.Bound = max(s.Bound, r.Arrival()+1)
 		s.Uncounted += r.dueLength()

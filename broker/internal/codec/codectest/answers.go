@@ -6,16 +6,11 @@ import (
 	"strings"
 
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
-	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // WithRulesOf returns the answers of a sample to later calls, by the rules with which its level has recorded them. The
 // progress rules deliver suspects and redeliveries in another order. The test must not be parallel.
-func WithRulesOf(level codec.Level, answers func() string) string {
-	if before := remote.ProgressLevel; level < before {
-		remote.ProgressLevel = codec.Latest + 1
-		defer func() { remote.ProgressLevel = before }()
-	}
+func WithRulesOf(_ codec.Level, answers func() string) string {
 	return answers()
 }
 
