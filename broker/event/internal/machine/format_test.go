@@ -2,6 +2,7 @@ package machine_test
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -20,7 +21,7 @@ import (
 // The list has every struct that the machine reads, returns or stores.
 func TestReleasedLayout(t *testing.T) {
 	codectest.Pin(t, "event", map[string]any{
-		"operations": protocol.Names(),
+		"operations": protocol.Names,
 		"call":       protocol.Call{},
 		"image":      stored.State{},
 
@@ -81,7 +82,7 @@ func TestFileFormat_Layout(t *testing.T) {
 		Cause: stored.Cause{Reason: "reason", Member: "member", Time: 5},
 	}
 	codectest.PinFile(t, "event", map[string]any{
-		"operations":             protocol.Names(),
+		"operations":             protocol.Names,
 		"call":                   protocol.Call{},
 		"fileImage":              stored.File{},
 		"letterItem":             stored.DeadLetter{},
@@ -91,19 +92,17 @@ func TestFileFormat_Layout(t *testing.T) {
 	})
 }
 
-// An older replica refuses a newer operation, so a newer replica must refuse it in the same entry. From its level
-// on, each operation of the table has its case in apply.
-func TestLevels_AnOperationExistsFromItsLevelOn(t *testing.T) {
+// An older replica refuses a newer operation, so a newer replica must refuse it in the same entry. At its own levels,
+// each operation of the table has its case in apply.
+func TestLevels_AnOperationExistsOnlyAtItsLevels(t *testing.T) {
 	malformed := remote.NewError(remote.ErrMalformed)
-	for added, names := range protocol.Names() {
-		for _, name := range names {
-			for level := codec.First; level <= codec.Latest; level++ {
-				_, m := directWithRecord(t)
-				c := protocol.Call{Op: name, Topic: "t", Send: &base.SendOptions{}}
-				result := m.Apply(1, time.Now(), level, level.Append(nil, c))
-				isRefused := assert.ObjectsAreEqual(malformed, result.Error)
-				assert.Equal(t, level < added, isRefused, "%s at level %d", name, level)
-			}
+	for _, name := range slices.Concat(protocol.Names(codec.Latest-1), protocol.Names(codec.Latest)) {
+		for level := codec.First; level <= codec.Latest; level++ {
+			_, m := directWithRecord(t)
+			c := protocol.Call{Op: name, Topic: "t", Send: &base.SendOptions{}}
+			result := m.Apply(1, time.Now(), level, level.Append(nil, c))
+			isAccepted := !assert.ObjectsAreEqual(malformed, result.Error)
+			assert.Equal(t, slices.Contains(protocol.Names(level), name), isAccepted, "%s at level %d", name, level)
 		}
 	}
 }

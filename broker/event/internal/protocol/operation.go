@@ -1,6 +1,7 @@
 package protocol
 
 import (
+	"math"
 	"slices"
 
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
@@ -8,7 +9,8 @@ import (
 )
 
 // The table of operations. Each line has the level that added the operation, its stored name, its kind, and
-// its effect on a file. A new operation needs a level that has no samples yet; see [codec.Level].
+// its effect on a file. A new operation needs a level that has no samples yet; see [codec.Level]. An operation
+// that today's client lacks ends with a level; see [Operation.through].
 var (
 	Create      = define(1, "create", Changes, createEffect)
 	CreateWith  = define(6, "create_with", Changes, createWithEffect)
@@ -110,8 +112,8 @@ type Operation struct {
 	Name string
 	Kind Kind
 
-	level  codec.Level
-	effect effectRule // nil if the operation only reads
+	first, last codec.Level // the levels whose calls have the operation
+	effect      effectRule  // nil if the operation only reads
 }
 
 // A Kind says how a file and a cluster treat the calls of an operation.
@@ -144,26 +146,35 @@ func bucketOf(name string) byte {
 }
 
 func define(level codec.Level, name string, kind Kind, effect effectRule) *Operation {
-	op := &Operation{Name: name, Kind: kind, level: level, effect: effect}
+	op := &Operation{Name: name, Kind: kind, first: level, last: math.MaxUint8, effect: effect}
 	operations[bucketOf(name)] = append(operations[bucketOf(name)], op)
 	return op
 }
 
+// through ends the operation with this level. It then serves only replays, and the clients of the last release.
+func (op *Operation) through(last codec.Level) *Operation {
+	op.last = last
+	return op
+}
+
+func (op *Operation) existsAt(level codec.Level) bool { return op.first <= level && level <= op.last }
+
 // Find returns the operation with this name, or nil if it does not exist at this level.
 func Find(name string, level codec.Level) *Operation {
 	for _, op := range operations[bucketOf(name)] {
-		if op.Name == name && op.level <= level {
+		if op.Name == name && op.existsAt(level) {
 			return op
 		}
 	}
 	return nil
 }
 
-// Names returns the names of the operations that each level added, for the tests that pin them.
-func Names() codec.Operations {
-	names := codec.Operations{}
+// Names returns the names of the operations that exist at this level, for the tests that pin them.
+func Names(level codec.Level) (names []string) {
 	for _, op := range slices.Concat(operations[:]...) {
-		names[op.level] = append(names[op.level], op.Name)
+		if op.existsAt(level) {
+			names = append(names, op.Name)
+		}
 	}
 	return names
 }

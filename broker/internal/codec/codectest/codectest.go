@@ -73,7 +73,8 @@ func WriteSample(t *testing.T, name string, data []byte) {
 }
 
 // Pin fails unless each part is, at the level of each release, as that release recorded it. A part is
-// a struct or a map for its layout, [codec.Operations], or a constant. Parts may be added.
+// a struct or a map for its layout, [codec.Operations] or a function that lists those of a level, or a constant.
+// Parts may be added.
 func Pin(t *testing.T, name string, parts map[string]any) { pin(t, Samples, name, parts) }
 
 // PinFile is [Pin] for the levels in [FileSamples].
@@ -107,6 +108,9 @@ func describe(level codec.Level, parts map[string]any, skip func(part string) bo
 }
 
 func lines(level codec.Level, part any) (all []string) {
+	if namesAt, ok := part.(func(codec.Level) []string); ok {
+		return slices.Sorted(slices.Values(namesAt(level)))
+	}
 	if operations, ok := part.(codec.Operations); ok {
 		for l := codec.First; l <= level; l++ {
 			all = append(all, operations[l]...)
