@@ -136,9 +136,6 @@ func (a Attributes) ID() string {
 	return id
 }
 
-// WithoutID returns the attributes as a record without an id has them.
-func WithoutID(a Attributes) Attributes { return a[:len(a)-len(afterHeaders(a))] }
-
 func afterHeaders(a Attributes) Attributes {
 	if len(a) <= minAttributes {
 		return ""

@@ -253,7 +253,7 @@ func TestFind_SeesTheCopiesOfRenumberedRecords(t *testing.T) {
 	f := newFailingFile(t, &base.Rules{Order: base.ByKey})
 	f.capacity = 9
 	f.checkpoint()
-	f.call(protocol.Call{Op: "join_new", Group: "slow", Member: "m"}, nil)
+	f.call(protocol.Call{Op: "join", Group: "slow", Member: "m", Room: base.MaxPartitions}, nil)
 	ids := []string{"dead", "failing", "redelivered", "acknowledged", "lost", "following"}
 	for _, id := range ids {
 		o := base.SendOptions{Partition: new(0), ID: id, Key: id[:1]}

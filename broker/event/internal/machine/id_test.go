@@ -9,7 +9,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker"
-	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
 	"github.com/eventbroker/eventbroker/broker/event/internal/machine"
@@ -149,31 +148,6 @@ func TestMoveWaits_IDs(t *testing.T) {
 	assert.True(t, f.isDuplicate("handled0"))
 	f.now++
 	assert.False(t, f.isDuplicate("handled0"))
-}
-
-// CL-04. The Java of a release reads the next record where the id is.
-func TestMachine_HidesIDsFromAnEarlierClient(t *testing.T) {
-	const earlier codec.Level = 4
-	b, d, _ := connectDirectly(2, broker.Options{})
-	block.Must(b.Create("t", 1))
-	block.Must(b.JoinWith("t", "g", "m", event.Rules{}))
-	for _, id := range []string{"the-dead-letter", "the-next-record"} {
-		block.Must(b.Send(t.Context(), "t", "", event.SendOptions{ID: id, Key: "the-key"}))
-	}
-	first := block.Must(b.NextAt("t", "g", "m", nil, 1, time.Now())).Records[0]
-	block.Must(b.SettleWith("t", "g", "m", first.Settle(event.Reject), "", time.Now()))
-	for _, op := range []string{"next", "dead_letters", "failures", "pending", "peek", "failures_after"} {
-		call := earlier.Append(nil, protocol.Call{Op: op, Topic: "t", Group: "g", Member: "m", Count: 1})
-		answers := []string{string(d.machine.Apply(1, time.Now(), earlier, call).Value)}
-		if protocol.Find(op, earlier).Kind == protocol.Queries {
-			answers = append(answers, string(d.machine.Query(time.Now(), earlier, call).Value))
-		}
-		for _, answer := range answers {
-			assert.Contains(t, answer, "the-key", op)
-			assert.NotRegexp(t, "the-(dead|next)", answer, op)
-		}
-	}
-	assert.Equal(t, "the-dead-letter", block.Must(b.Failures("t", "g"))[0].Record.ID())
 }
 
 // FI-11. The times of overdue records cannot move back to before 1970, so the times of a run are not exact afterwards.

@@ -205,7 +205,8 @@ func (x *trial) join(m trialMember, c protocol.Call) {
 	c.Rules = &base.Rules{MaxAttempts: x.IntN(4), Backoff: 30 * time.Millisecond}
 	var rules *base.Rules
 	if x.IntN(8) == 0 {
-		c.Op = "join_new"
+		c.Op = "join"
+		c.Room = base.MaxPartitions
 		c.Rules = nil
 	} else if x.levelOf(m.session) >= codec.HandOvers {
 		c.Rules.HandOver = time.Duration(1+x.IntN(400)) * time.Millisecond

@@ -122,7 +122,8 @@ func (f *failingFile) call(c protocol.Call, value any) {
 func (f *failingFile) join(member string) {
 	c := protocol.Call{Op: "join_with", Group: "g", Member: member, Rules: f.rules}
 	if f.rules == nil {
-		c.Op = "join_new"
+		c.Op = "join"
+		c.Room = base.MaxPartitions
 	}
 	f.call(c, nil)
 }

@@ -39,7 +39,7 @@ var (
 	EndDelays       = define(6, "end_delays", Flows, endDelaysEffect)
 
 	Join     = define(1, "join", Changes, always(remote.Joined))
-	JoinNew  = define(1, "join_new", Changes, always(remote.Joined)) // only stored calls and clients before 0.7.0
+	JoinNew  = define(1, "join_new", Changes, always(remote.Joined)).through(8)
 	JoinWith = define(2, "join_with", Changes, always(remote.Joined))
 	Leave    = define(1, "leave", Releases, always(remote.Changed))
 
@@ -85,7 +85,7 @@ var (
 	Groups      = define(1, "groups", Reads, nil)
 	Describe    = define(1, "describe", Reads, nil)
 	Details     = define(4, "details", Reads, nil)
-	DeadLetters = define(1, "dead_letters", Reads, nil) // only clients before 0.7.0
+	DeadLetters = define(1, "dead_letters", Reads, nil).through(8)
 	Failures    = define(3, "failures", Reads, nil)
 	Backlog     = define(1, "backlog", Reads, nil)
 	Ownership   = define(1, "ownership", Reads, nil)
