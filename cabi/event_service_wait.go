@@ -15,6 +15,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/event/private"
 	"github.com/eventbroker/eventbroker/broker/event/service"
+	"github.com/eventbroker/eventbroker/broker/holder"
 )
 
 // A serviceWait is a call that stops a service or waits for it, or that waits for a run, a closing or the disk.
@@ -22,8 +23,8 @@ type serviceWait struct {
 	service *eventService
 	until   C.int64_t
 	caller  service.Caller
-	closer  service.Thread // the thread of the system that has made the call
-	limit   time.Time      // when the wait ends; zero without a timeout
+	closer  holder.Thread // the thread of the system that has made the call
+	limit   time.Time     // when the wait ends; zero without a timeout
 
 	// If one of these is set, the fields above are not.
 	ofRun *service.Run
@@ -43,7 +44,7 @@ func newServiceWait(
 	by, wrongCaller := readCaller(thread, caller, delivery)
 	w := &serviceWait{service: s, until: until, caller: by, done: make(chan struct{})}
 	if until == C.EB_EVENT_UNTIL_CLOSED {
-		w.closer = service.Thread(C.shim_thread())
+		w.closer = holder.Thread(C.shim_thread())
 	}
 	if timeout != -1 {
 		w.limit = time.Now().Add(duration(timeout))
@@ -53,7 +54,7 @@ func newServiceWait(
 }
 
 func readCaller(thread, handle C.uint64_t, delivery C.int64_t) (service.Caller, error) {
-	caller := service.Caller{Thread: service.Thread(thread)}
+	caller := service.Caller{Thread: holder.Thread(thread)}
 	if delivery < 0 {
 		return caller, &broker.ArgumentError{Argument: "caller_delivery", Reason: "is negative"}
 	}
@@ -215,7 +216,7 @@ func shim_go_event_close_waiter(handle, thread, caller C.uint64_t, delivery C.in
 		if closing.IsEmpty() {
 			return 0, nil
 		}
-		closer := service.Thread(C.shim_thread())
+		closer := holder.Thread(C.shim_thread())
 		w := &serviceWait{done: make(chan struct{})}
 		run := w.store(e, out, func(ctx context.Context) { closing.Wait(ctx, false, closer) })
 		go run()

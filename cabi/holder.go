@@ -6,7 +6,6 @@ import "C"
 import (
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/event/private"
-	"github.com/eventbroker/eventbroker/broker/event/service"
 	"github.com/eventbroker/eventbroker/broker/holder"
 )
 
@@ -39,7 +38,7 @@ func findDeliveries(thread holder.Thread) (holds []holder.Hold) {
 //export shim_go_event_sender_follow
 func shim_go_event_sender_follow(handle, thread C.uint64_t) C.int64_t {
 	return call(handle, func(s *event.Sender) (int64, error) {
-		private.Follow(s, service.Thread(thread))
+		private.Follow(s, holder.Thread(thread))
 		return C.EB_OK, nil
 	})
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/core"
 	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/event/service"
+	"github.com/eventbroker/eventbroker/broker/holder"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -36,7 +37,7 @@ func init() {
 	}
 	access.JoinConsumer = func(c any, room int) ([]int, int, error) { return c.(*Consumer).join(room) }
 	access.NoteSend = func(b any, topic string) { b.(*Broker).noteSend(context.Background(), topic) }
-	access.Follow = func(s any, thread service.Thread) { s.(*Sender).follow(thread) }
+	access.Follow = func(s any, thread holder.Thread) { s.(*Sender).follow(thread) }
 }
 
 // internals implements [remote.Internals].

@@ -56,7 +56,7 @@ func (w *roomWait) follow(thread holder.Thread) {
 	if w.broker.remote != nil {
 		wait.HomeID = w.broker.remote.HomeID()
 	}
-	w.cleanUps = append(w.cleanUps, wait.Begin(service.Thread(thread)))
+	w.cleanUps = append(w.cleanUps, wait.Begin(thread))
 	for _, h := range holds {
 		forget := context.AfterFunc(h.Stopping, w.cutShort)
 		w.cleanUps = append(w.cleanUps, func() { forget() })

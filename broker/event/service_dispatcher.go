@@ -30,7 +30,7 @@ type handling struct {
 // Value lets the goroutines that have the context count as the handler, as long as that runs.
 func (h *handling) Value(key any) any {
 	if key == (holder.Key{}) && h.Err() == nil {
-		return holder.Thread(h.delivery.Thread())
+		return h.delivery.Thread()
 	}
 	return h.handlerContext.Value(key)
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/event/internal/access"
 	"github.com/eventbroker/eventbroker/broker/event/service"
+	"github.com/eventbroker/eventbroker/broker/holder"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 	"github.com/eventbroker/eventbroker/broker/notice"
 )
@@ -33,7 +34,7 @@ func ReportUnhandled(b *event.Broker) notice.Unhandled {
 }
 
 // Follow names the task that sends, so that a stop of its service or loop ends the sender's wait.
-func Follow(s *event.Sender, thread service.Thread) { access.Follow(s, thread) }
+func Follow(s *event.Sender, thread holder.Thread) { access.Follow(s, thread) }
 
 // WithoutWaiting returns a context for the calls of an event loop, such as Send, SendMany and [Next]. Such a call to a
 // file fails with broker.ErrWouldWait in place of waiting for a lock, a sync, a checkpoint, a disk that has lately been

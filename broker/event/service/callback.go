@@ -7,17 +7,18 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/holder"
 )
 
 // callbacks is the state of the thread that calls on_assigned and on_revoked. The state's lock guards it.
 type callbacks struct {
 	due     []Callback
-	owned   []int    // the member's partitions after all callbacks that are due
-	running string   // name of the callback that the thread is calling, or ""
-	thread  Thread   // the thread that is calling it
-	failure *Failure // the failure of the running callback, or nil
-	gone    bool     // the member has left
-	done    bool     // the thread has got the end, or there is no thread
+	owned   []int         // the member's partitions after all callbacks that are due
+	running string        // name of the callback that the thread is calling, or ""
+	thread  holder.Thread // the thread that is calling it
+	failure *Failure      // the failure of the running callback, or nil
+	gone    bool          // the member has left
+	done    bool          // the thread has got the end, or there is no thread
 }
 
 // A Callback is the result of [Service.NextCallback]. If it has no partitions and is not the end, repeat
@@ -41,11 +42,11 @@ func (c *callbacks) add(revoked, assigned []int) {
 
 // NextCallback records that the last callback has finished, and waits at most for the slice until the
 // service gets or loses partitions.
-func (s *Service) NextCallback(thread Thread, slice time.Duration) (Callback, error) {
+func (s *Service) NextCallback(thread holder.Thread, slice time.Duration) (Callback, error) {
 	if !s.options.Callbacks {
 		return Callback{}, &broker.ArgumentError{Argument: "service", Reason: "was created without callbacks"}
 	}
-	s.threads.Or(thread.bit())
+	s.threads.Or(threadBit(thread))
 	next, err := s.state.takeCallback(thread)
 	if err != nil || next.End || next.Partitions != nil {
 		return next, err
@@ -88,7 +89,7 @@ func (s *Service) awaitRebalance(ctx context.Context) {
 }
 
 // takeCallback takes the lock, ends the running callback, and begins the next one if it is due.
-func (st *state) takeCallback(thread Thread) (next Callback, err error) {
+func (st *state) takeCallback(thread holder.Thread) (next Callback, err error) {
 	st.locked(func() {
 		st.endCallback()
 		switch c := &st.callbacks; {

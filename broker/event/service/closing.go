@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/eventbroker/eventbroker/broker/holder"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -32,7 +33,7 @@ func (c Closing) IsEmpty() bool { return len(c.services) == 0 }
 
 // Wait does the closing. If the caller would wait for itself, it only stops the services. ctx ends the wait as in
 // [Service.StopAndWait], and the services then stop. closer is the thread of the system that has begun the closing.
-func (c Closing) Wait(ctx context.Context, limited bool, closer Thread) {
+func (c Closing) Wait(ctx context.Context, limited bool, closer holder.Thread) {
 	ctx = remote.WithWaiting(ctx)
 	for _, s := range c.services {
 		s.state.signalClose()
@@ -58,7 +59,7 @@ func (c Closing) awaitStop(ctx context.Context, s *Service, limited bool) {
 }
 
 // finishWork returns when the services have handled what can run now.
-func (c Closing) finishWork(ctx context.Context, closer Thread) {
+func (c Closing) finishWork(ctx context.Context, closer holder.Thread) {
 	if c.IsEmpty() || c.services[0].group.Home != "" {
 		return
 	}

@@ -19,7 +19,7 @@ import (
 // started. So the cut-off is lifted if the sends end.
 type lastWork struct {
 	services []*Service
-	closer   Thread
+	closer   holder.Thread
 
 	// all also has the broker's other services, which may be earlier stages of a pipeline. Their work is not owed,
 	// because it may wait for the closer. But what their handlers send to the services is owed.
@@ -52,7 +52,7 @@ const (
 	shortestPoll = 100 * time.Microsecond
 )
 
-func newLastWork(c Closing, closer Thread) *lastWork {
+func newLastWork(c Closing, closer holder.Thread) *lastWork {
 	b := c.services[0].group.Broker
 	return &lastWork{
 		services: c.services,
@@ -174,7 +174,7 @@ func (w *lastWork) noteSend(ctx context.Context, b any, topic string) {
 	if i < 0 || hasCutOff {
 		return
 	}
-	if w.isOwedHandler(Thread(holder.Of(ctx))) {
+	if w.isOwedHandler(holder.Of(ctx)) {
 		w.mu.Lock()
 		defer w.mu.Unlock()
 		w.isFed = w.isFed || slices.ContainsFunc(w.services, serves)
@@ -189,7 +189,7 @@ func (w *lastWork) noteSend(ctx context.Context, b any, topic string) {
 
 // isOwedHandler reports whether the thread runs the handler of an owed record. The closer's thread can only send if it
 // runs an event loop. Its tasks cannot be told apart here, and some of them are handlers.
-func (w *lastWork) isOwedHandler(thread Thread) bool {
+func (w *lastWork) isOwedHandler(thread holder.Thread) bool {
 	return thread == w.closer || slices.ContainsFunc(w.all, func(s *Service) bool {
 		held := s.heldBy(thread)
 		if len(held) == 0 {

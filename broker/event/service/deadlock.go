@@ -1,13 +1,17 @@
 package service
 
-import "sync"
+import (
+	"sync"
+
+	"github.com/eventbroker/eventbroker/broker/holder"
+)
 
 // A Caller says which code of a service makes a call. Service is nil for all other code. The binding determines the
 // caller, because a thread of the system says nothing about coroutines or virtual threads.
 type Caller struct {
 	Service  *Service
-	Delivery int64  // the delivery of the handler; 0 for a callback
-	Thread   Thread // the thread that makes the call
+	Delivery int64         // the delivery of the handler; 0 for a callback
+	Thread   holder.Thread // the thread that makes the call
 }
 
 // holding reports whether the caller holds a record, and whether that record is in flight.

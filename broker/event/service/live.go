@@ -1,6 +1,10 @@
 package service
 
-import "sync"
+import (
+	"sync"
+
+	"github.com/eventbroker/eventbroker/broker/holder"
+)
 
 // live has the services and loops of the process that have joined, until none of the user's code runs in them. Unlike
 // families, it keeps a service that has left without its handlers, because a later stop waits for these again.
@@ -37,6 +41,6 @@ func (set *liveSet) list(matches func(*Service) bool) (found []*Service) {
 }
 
 // mayHold returns the services in which the thread may hold a record, or run a callback.
-func (set *liveSet) mayHold(thread Thread) []*Service {
+func (set *liveSet) mayHold(thread holder.Thread) []*Service {
 	return set.list(func(s *Service) bool { return s.mayHold(thread) })
 }

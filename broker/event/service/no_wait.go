@@ -5,12 +5,13 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/holder"
 )
 
 // TryNext is [Service.Next] for an event loop: its slice, the time limit for one call, is 0. It sets WouldWait in place
 // of waiting for a file or a cluster (FI-13). The worker must then repeat the call with Next, on a thread that may
 // wait.
-func (s *Service) TryNext(thread Thread, last int64, timeout time.Duration) Step {
+func (s *Service) TryNext(thread holder.Thread, last int64, timeout time.Duration) Step {
 	if s.group.Home == "" {
 		return s.Next(thread, last, timeout, 0)
 	}

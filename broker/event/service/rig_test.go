@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/holder"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 	"github.com/eventbroker/eventbroker/broker/notice"
 	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
@@ -268,7 +269,7 @@ func withRig(t *testing.T, o Options, test func(*testing.T, rig)) {
 // begin lets a worker take a new record. The deliveries count from 1.
 func (r rig) begin() *Delivery {
 	r.m.add(1)
-	d := r.Next(Thread(r.m.added), 0, Forever, Forever).Delivery
+	d := r.Next(holder.Thread(r.m.added), 0, Forever, Forever).Delivery
 	require.NotNil(r.t, d)
 	return d
 }

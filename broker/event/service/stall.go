@@ -5,6 +5,8 @@ import (
 	"slices"
 	"sync"
 	"time"
+
+	"github.com/eventbroker/eventbroker/broker/holder"
 )
 
 // A handler may wait for room that nobody makes, because the next stage of its pipeline has stopped, too. A stop ends
@@ -44,7 +46,7 @@ type RoomWait struct {
 var roomWaits sync.Map
 
 // Begin lets the drains and closings of the process know the wait of the thread, until the caller calls end.
-func (w *RoomWait) Begin(thread Thread) (end func()) {
+func (w *RoomWait) Begin(thread holder.Thread) (end func()) {
 	var held deliveries // and not the thread, because a send may outlast its handler
 	for _, s := range live.mayHold(thread) {
 		held = append(held, s.heldBy(thread)...)
@@ -85,8 +87,8 @@ func listHeld(services []*Service) map[*Delivery]*RoomWait {
 // A stallWatch finds the stalled handlers of some services. One goroutine uses it.
 type stallWatch struct {
 	services  []*Service
-	caller    Thread // it waits for the services, so the records that it holds make no room
-	isPatient bool   // a group that will retry a record still makes room
+	caller    holder.Thread // it waits for the services, so the records that it holds make no room
+	isPatient bool          // a group that will retry a record still makes room
 
 	held   map[*Delivery]*RoomWait // at the last check
 	checks map[*RoomWait]int       // at how many checks in a row nobody has made room for the wait

@@ -1,19 +1,22 @@
 package service
 
-import "context"
+import (
+	"context"
 
-// A Thread identifies a thread, coroutine or task of this process. It must never wait for the hand-over of
-// a record that it holds itself, so the record is taken from it instead (SV-14).
-type Thread uint64
+	"github.com/eventbroker/eventbroker/broker/holder"
+)
 
-// bit hashes the thread to a single bit. If Service.threads lacks this bit, the thread has held no record there.
-func (t Thread) bit() uint64 { return 1 << (uint64(t) * 0x9e3779b97f4a7c15 >> 58) }
+// A thread must never wait for the hand-over of a record that it holds itself, so the record is taken from it instead
+// (SV-14).
+
+// threadBit hashes the thread to a single bit. If Service.threads lacks this bit, the thread has held no record there.
+func threadBit(thread holder.Thread) uint64 { return 1 << (uint64(thread) * 0x9e3779b97f4a7c15 >> 58) }
 
 // Thread returns the thread that holds the record.
-func (d *Delivery) Thread() Thread { return d.thread }
+func (d *Delivery) Thread() holder.Thread { return d.thread }
 
 // of returns the deliveries that the thread holds.
-func (list deliveries) of(thread Thread) (found deliveries) {
+func (list deliveries) of(thread holder.Thread) (found deliveries) {
 	for _, d := range list {
 		if d.thread == thread {
 			found = append(found, d)
@@ -23,10 +26,10 @@ func (list deliveries) of(thread Thread) (found deliveries) {
 }
 
 // mayHold reports whether the thread may hold a record of the service, or run its callback. It needs no lock.
-func (s *Service) mayHold(thread Thread) bool { return s.threads.Load()&thread.bit() != 0 }
+func (s *Service) mayHold(thread holder.Thread) bool { return s.threads.Load()&threadBit(thread) != 0 }
 
 // heldBy takes the lock, and returns the records that the thread holds.
-func (s *Service) heldBy(thread Thread) deliveries {
+func (s *Service) heldBy(thread holder.Thread) deliveries {
 	if !s.mayHold(thread) {
 		return nil
 	}
@@ -42,7 +45,7 @@ type holding struct {
 }
 
 // heldBy returns the records that the thread holds in these services. It skips the service except.
-func (family *siblings) heldBy(thread Thread, except *Service) (found []holding) {
+func (family *siblings) heldBy(thread holder.Thread, except *Service) (found []holding) {
 	for _, other := range *family.list.Load() {
 		if other != except {
 			for _, d := range other.heldBy(thread) {

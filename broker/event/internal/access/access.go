@@ -7,6 +7,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/client"
 	"github.com/eventbroker/eventbroker/broker/event/internal/core"
 	"github.com/eventbroker/eventbroker/broker/event/service"
+	"github.com/eventbroker/eventbroker/broker/holder"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -26,5 +27,5 @@ var (
 	Join         func(b any, topic, group, member string, room int) (partitions []int, need int, err error)
 	JoinConsumer func(c any, room int) (partitions []int, need int, err error)
 	NoteSend     func(b any, topic string)
-	Follow       func(sender any, thread service.Thread)
+	Follow       func(sender any, thread holder.Thread)
 )
