@@ -156,7 +156,7 @@ func TestAcquittal_CoversTheOverdueHandlersOfOthers(t *testing.T) {
 
 func TestAcquittal_IsNotForOlderLevels(t *testing.T) {
 	inCrashScenes(t, func(t *testing.T, s *crashScene) {
-		s.level = codec.Incidents - 1
+		s.level, s.Replicated.level = codec.Incidents-1, 0
 		s.crashTwice()
 		s.take(s.m, 1)
 		s.lose()

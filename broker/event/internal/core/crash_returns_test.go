@@ -127,7 +127,7 @@ func TestReturns_CountOnlyForTheMemberThatLeaves(t *testing.T) {
 }
 
 func TestReturns_AreHiddenFromOlderLevels(t *testing.T) {
-	r := newReplica(t, 4, 1)
+	r := newMixedReplica(t, 4, 1)
 	r.send(0, "bad")
 	for session := range remote.Session(namingReturns) {
 		r.work(base.ByKey, session+1, breakLoop)

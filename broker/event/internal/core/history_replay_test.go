@@ -19,9 +19,10 @@ const beforeReplays = codec.Replays - 1
 
 // atLevel makes the calls of do for a client of this level.
 func (r *replica) atLevel(level codec.Level, do func()) {
+	require.Zero(r.t, r.storedLevel(), "the level of the log would decide; use newMixedReplica")
+	defer func(before codec.Level) { r.level = before }(r.level)
 	r.level = level
 	do()
-	r.level = codec.Latest
 }
 
 func (r *replica) retainBytes(maxBytes int64) {
@@ -35,7 +36,7 @@ func (r *replica) rewind(start int64) (lag int64) {
 
 // newReplay returns a topic with the capacity 1, whose group g replays a record.
 func newReplay(t *testing.T, level codec.Level, maxBytes int64) *replica {
-	r := newReplica(t, 1, 1)
+	r := newMixedReplica(t, 1, 1)
 	r.atLevel(level, func() {
 		r.retainBytes(maxBytes)
 		m := r.join(1, "g", "m", base.Rules{})
@@ -72,7 +73,7 @@ func TestReplay_AnyClientMakesRoomWithRetain(t *testing.T) {
 // EX-49
 func TestUnsettled_OnlyForANewClient(t *testing.T) {
 	for level, settled := range map[codec.Level]int64{beforeReplays: 1, codec.Replays: 0} {
-		r := newReplica(t, 1, 1)
+		r := newMixedReplica(t, 1, 1)
 		r.retainBytes(kib)
 		m := r.join(1, "g", "m", base.Rules{Order: base.ByKey})
 		r.send(0, "a")
@@ -99,7 +100,7 @@ func TestUnsettled_EndsIfARestoredGroupHasNothingLeft(t *testing.T) {
 // EX-47
 func TestStart_KnowsDueTimesOnlyForANewClient(t *testing.T) {
 	for level, lag := range map[codec.Level]int64{beforeReplays: 0, codec.Replays: 1} {
-		r := newReplica(t, 1, 1)
+		r := newMixedReplica(t, 1, 1)
 		m := r.join(1, "g", "m", base.Rules{})
 		r.sendLater(3000)
 		r.now = 4000
@@ -111,7 +112,7 @@ func TestStart_KnowsDueTimesOnlyForANewClient(t *testing.T) {
 // EX-47
 func TestStart_SelectsPublishedRecordsOnlyForANewClient(t *testing.T) {
 	for level, lag := range map[codec.Level]int64{beforeReplays: 0, codec.Replays: 1} {
-		r := newReplica(t, 1, 1)
+		r := newMixedReplica(t, 1, 1)
 		r.join(1, "g", "m", base.Rules{})
 		r.call(1, func() { block.Must(new(block.Must(r.Broker.Topic("t"))).Publish(0, "a")) })
 		r.atLevel(level, func() { assert.Equal(t, lag, r.rewind(500), "level %d", level) })
@@ -121,7 +122,7 @@ func TestStart_SelectsPublishedRecordsOnlyForANewClient(t *testing.T) {
 // EX-47, CL-05
 func TestStart_KnowsTheDueTimeOfARecordThatALossHasPublished(t *testing.T) {
 	for level, lag := range map[codec.Level]int64{beforeReplays: 0, codec.Replays: 1} {
-		r := newReplica(t, 1, 1)
+		r := newMixedReplica(t, 1, 1)
 		m := r.join(1, "g", "m", base.Rules{MaxAttempts: 1})
 		r.send(0, "killer")
 		r.sendLater(3000)

@@ -268,7 +268,7 @@ func TestHistory_AStartFindsTheLatestRecordOfASegment(t *testing.T) {
 
 // EX-49
 func TestHistory_AnOldClientLeavesARecordUnsettled(t *testing.T) {
-	r := newReplica(t, 2, 1)
+	r := newMixedReplica(t, 2, 1)
 	r.retainBytes(kib)
 	m := r.join(1, "g", "m", base.Rules{Order: base.ByKey})
 	r.send(0, "a")

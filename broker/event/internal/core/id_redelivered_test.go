@@ -36,7 +36,7 @@ func TestRedelivery_EndsTheWaitOfItsDuplicate(t *testing.T) {
 // EX-36
 func TestRedelivery_OfSeveralGivesAWaitingDuplicateTheLowestPosition(t *testing.T) {
 	for level, partition := range map[codec.Level]int{codec.LowestHolder - 1: 2, codec.LowestHolder: 1} {
-		r := newReplica(t, 1, 3)
+		r := newMixedReplica(t, 1, 3)
 		r.setIDWindow(0)
 		m := r.join(1, "g", "m", base.Rules{})
 		for _, i := range []int{2, 1} {
@@ -54,7 +54,7 @@ func TestRedelivery_OfSeveralGivesAWaitingDuplicateTheLowestPosition(t *testing.
 
 // EX-36
 func TestRedelivery_HoldsItsIDInAGroupOfAnOldClient(t *testing.T) {
-	r := newReplica(t, 1, 1)
+	r := newMixedReplica(t, 1, 1)
 	r.setIDWindow(0)
 	var m base.Member
 	r.atLevel(codec.Find-1, func() { m = r.join(1, "g", "m", base.Rules{}) })

@@ -309,7 +309,7 @@ func TestIDs_AreKeptByTheWindowOfAnyGroup(t *testing.T) {
 
 // Otherwise the replicas of an earlier release would have another state.
 func TestIDs_OfAnOldClientHaveNoHintOfTheKey(t *testing.T) {
-	r := newReplica(t, 9, 1)
+	r := newMixedReplica(t, 9, 1)
 	r.atLevel(codec.Find-1, func() { r.sendWith(base.SendOptions{ID: "a", Key: "k"}) })
 	assert.Zero(t, r.Snapshot().Topics["t"].IDs.Recent[0].Place.Key)
 }

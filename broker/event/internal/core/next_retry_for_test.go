@@ -90,6 +90,7 @@ func TestWindow_CountsBackoffsOnlyUntilAMemberOfTheirLevelJoins(t *testing.T) {
 
 func testWindowWidens(t *testing.T, level codec.Level) {
 	r := newEmptyReplica(t, 9999, broker.Options{KafkaLimits: true})
+	r.level = codec.LogRules - 1
 	r.call(1, func() { block.Must(r.Broker.Create("t", 1)) })
 	rules := base.Rules{Order: base.ByKey, Backoff: time.Hour}
 	var m base.Member

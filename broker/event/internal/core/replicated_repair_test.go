@@ -214,7 +214,7 @@ func TestRepairSeek_GoesIntoTheHistory(t *testing.T) {
 
 // A group by key still holds a record that the topic no longer has.
 func TestRepairSeek_LosesNoRecordOnTheWayBack(t *testing.T) {
-	r := newReplica(t, 4, 1)
+	r := newMixedReplica(t, 4, 1)
 	m := r.join(1, "g", "m", base.Rules{Order: base.ByKey})
 	r.send(0, "a", "b")
 	r.take(m, 2)

@@ -37,7 +37,15 @@ func newEmptyReplica(t *testing.T, capacity int, options broker.Options) *replic
 }
 
 func newReplica(t *testing.T, capacity, partitions int) *replica {
+	r := newMixedReplica(t, capacity, partitions)
+	r.level = codec.Latest
+	return r
+}
+
+// newMixedReplica returns a replica with an old log, in which each call has the rules of its own level.
+func newMixedReplica(t *testing.T, capacity, partitions int) *replica {
 	r := newEmptyReplica(t, capacity, broker.Options{})
+	r.level = codec.LogRules - 1
 	r.call(1, func() { block.Must(r.Broker.Create("t", partitions)) })
 	return r
 }

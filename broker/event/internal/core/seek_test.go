@@ -54,7 +54,7 @@ func TestUnsettled_EndsInAllPartitionsBeforeRecordsEnterTheHistory(t *testing.T)
 
 func TestSeek_CountsNothingForAnOlderLevel(t *testing.T) {
 	for level, want := range map[codec.Level]int{codec.GivenUp - 1: 0, codec.GivenUp: 2} {
-		r := newReplica(t, 4, 1)
+		r := newMixedReplica(t, 4, 1)
 		r.join(1, "g", "m", base.Rules{})
 		r.send(0, "a", "b")
 		r.level = level

@@ -439,14 +439,14 @@ func TestFind_DoesNotGuessAboutTheCallsOfAnEarlierLevel(t *testing.T) {
 		}
 		endRecords(0)
 		f.checkpoint()
-		f.level = codec.Latest
+		f.level = codec.LogRules - 1
 		assert.Equal(t, "unknown unknown unknown unknown", f.states(0, 4), order)
 		f.call(protocol.Call{Op: "join_with", Group: "g", Member: "new", Rules: &base.Rules{Order: order}}, nil)
 		f.call(protocol.Call{Op: "leave", Group: "g", Member: "new"}, nil)
 		assert.Equal(t, "unknown unknown unknown unknown", f.states(0, 4), order)
 
 		endRecords(4) // as an old client of a cluster can
-		f.level = codec.Latest
+		f.level = codec.LogRules - 1
 		f.checkpoint()
 		assert.Equal(t, "dropped handled waiting dropped", f.states(4, 8), order)
 		f.call(protocol.Call{Op: "set_id_window"}, nil)

@@ -157,15 +157,19 @@ func TestMachine_AMemberReturnsWithItsRules(t *testing.T) {
 }
 
 // An old snapshot has no counters. So old entries must not count either, or the replicas would differ.
-func TestMachine_AnOldGroupCountsFromTheFirstNewMember(t *testing.T) {
-	const withoutCounters codec.Level = 3
-	b, m := directWithRecord(t)
+func TestMachine_AnOldGroupCountsFromTheFirstNewCall(t *testing.T) {
+	const withoutCounters = codec.Counters - 1
+	b, direct, err := connectDirectly(1, broker.Options{})
+	require.NoError(t, err)
+	m := direct.machine
 	old := func(c protocol.Call) {
 		c.Topic = "t"
 		c.Group = "g"
 		c.Member = "old"
 		require.Nil(t, m.Apply(1, time.Now(), withoutCounters, withoutCounters.Append(nil, c)).Error)
 	}
+	old(protocol.Call{Op: "create", Count: 1})
+	old(protocol.Call{Op: "publish", Payload: "x"})
 	old(protocol.Call{Op: "join", Room: 1})
 	old(protocol.Call{Op: "poll", Count: 1, Room: 1000})
 	old(protocol.Call{Op: "ack"})
@@ -176,8 +180,6 @@ func TestMachine_AnOldGroupCountsFromTheFirstNewMember(t *testing.T) {
 		return status.Groups[0].Acknowledged
 	}
 	assert.Zero(t, acknowledged())
-	_, err := b.Join("t", "g", "z")
-	require.NoError(t, err)
 	_, err = b.Publish("t", 0, "y")
 	require.NoError(t, err)
 	old(protocol.Call{Op: "poll", Count: 1, Room: 1000})

@@ -64,10 +64,9 @@ func TestRewrite_ChangesNoResult(t *testing.T) {
 			for i, rewrite := range []remote.Rewrite{{}, all} {
 				m, b := replicas[i], blocks[i]
 				b.next = map[int64]string{}
-				level := codec.Rewrites - 1 + codec.Level(i)
-				rest := m.WriteBlocks(level, b, b, rewrite)
+				rest := m.WriteBlocks(codec.Latest, b, b, rewrite)
 				b.blocks = b.next
-				require.NoError(t, m.Resume(level, b, rest))
+				require.NoError(t, m.Resume(codec.Latest, b, rest))
 				require.NoError(t, m.Stream(codec.Latest, b, m.State(codec.Latest), &backups[i]))
 			}
 			require.Equal(t, backups[0].Bytes(), backups[1].Bytes(), at)
