@@ -4,7 +4,7 @@ A call in memory or to a file rarely waits as long as there are records or room.
 repeats such calls would keep the event loop for itself. The tasks of a thread share one budget:
 
     budget = this_thread.budget
-    if monotonic() > budget.end and budget.is_spent():
+    if monotonic() > budget.end and not budget.renew():
         await budget.yield_to_loop()
 """
 
@@ -27,7 +27,7 @@ class TimeBudget:
 
     def __init__(self) -> None:
         """Begin with a budget that is spent."""
-        self.end = 0.0  # until then, no task needs to call is_spent
+        self.end = 0.0  # until then, no task needs to call renew
         self.callers = 0  # tasks that wait in before_call
         self._watched: ref[AbstractEventLoop] | None = None  # the loop, until it calls _on_loop_run
         self._yielded = 0  # tasks that have yielded since the last _on_loop_run
@@ -39,7 +39,7 @@ class TimeBudget:
         While a task waits here, later callers queue behind it. This comes before the call, so that
         a cancelled call has no effect.
         """
-        if (self.callers and current_loop()) or (monotonic() > self.end and self.is_spent()):
+        if (self.callers and current_loop()) or (monotonic() > self.end and not self.renew()):
             self.callers += 1
             try:
                 await self.yield_to_loop()
@@ -51,13 +51,13 @@ class TimeBudget:
         if self.callers:
             await self.before_call()
 
-    def is_spent(self) -> bool:
-        """Return True if the loop has not run since the budget was renewed. Otherwise renew it."""
+    def renew(self) -> bool:
+        """Begin a new budget. Return False if the loop must first run its other tasks."""
         loop = current_loop()
-        if loop is not None and not self._watch(loop):
-            return True
+        if loop is not None and not self._watch(loop):  # it has not run since the last budget began
+            return False
         self.end = monotonic() + _LENGTH
-        return False
+        return True
 
     def spend(self) -> None:
         """Make the next call of the running task yield first."""

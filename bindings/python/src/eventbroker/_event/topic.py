@@ -412,7 +412,7 @@ class Consumer(Child[Payload]):
             copied = [*take_items("settlements", settlements, EVENT_MAX_BATCH)]
             first = partial(self.next, copied, limit, 0)
             taken = await arun(first, self._get_clone()._release)
-        elif monotonic() > budget.end and budget.is_spent() and 0 <= limit <= EVENT_MAX_RECORDS:
+        elif monotonic() > budget.end and not budget.renew() and 0 <= limit <= EVENT_MAX_RECORDS:
             settled = self.next(settlements, 0, 0).settled
             await budget.yield_to_loop()  # in between, so that a cancellation loses nothing
             taken = Taken([], settled)

@@ -266,7 +266,7 @@ class _RecordLoop(_Loop):
         member = slot.member
         thread = slot.thread or get_thread_number(slot.member)
         budget = this_thread.budget
-        if monotonic() > budget.end and budget.is_spent():
+        if monotonic() > budget.end and not budget.renew():
             await member.yield_to_loop(slot.done)
         taken = member.try_step(thread, slot.done, -1)  # faster than atake, if a record waits
         if isinstance(taken, HeldRecord):
@@ -300,7 +300,7 @@ class _BatchLoop(_Loop):
         budget = this_thread.budget
         slot.done = slot.held
         thread = slot.thread or get_thread_number(slot.member)
-        if not slot.member._connected and monotonic() > budget.end and budget.is_spent():
+        if not slot.member._connected and monotonic() > budget.end and not budget.renew():
             await slot.member.yield_to_loop(slot.done)
         if (batch := await self._taker.atake(thread, slot.done, self._timeout)) is None:
             raise StopAsyncIteration
