@@ -28,15 +28,17 @@ func canHandOverLetter(g *model.EventGroup) bool {
 func (d drawer) toHandOver(p *place, t *model.EventTopic, op string) {
 	for _, name := range slices.Sorted(maps.Keys(t.Groups)) {
 		group := t.Groups[name]
-		i := slices.IndexFunc(group.Cursors, isHandedOver)
 		switch {
-		case op == "join_with" && canHandOver(group), op == "join" && i >= 0:
+		case op == "join_with" && canHandOver(group), op == "join" && hasHandOver(group):
 			p.group = name
-		case op == "seek" && i >= 0:
-			p.group, p.partition, p.offset = name, i, group.Cursors[i].Committed
-		case i >= 0 && op != "create_group" && !aboutLetters(op):
-			cursor := group.Cursors[i]
-			*p = place{p.topic, name, pick(d, cursor.Previous, cursor.Owner), i, cursor.Committed}
+		case hasHandOver(group) && op != "create_group" && !aboutLetters(op):
+			p.group = name
+			p.partition = slices.IndexFunc(group.Cursors, isHandedOver)
+			cursor := group.Cursors[p.partition]
+			p.offset = cursor.Committed
+			if op != "seek" { // a seek has no member
+				p.member = pick(d, cursor.Previous, cursor.Owner)
+			}
 		}
 	}
 }
