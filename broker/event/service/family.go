@@ -1,12 +1,9 @@
 package service
 
 import (
-	"log/slog"
 	"slices"
 	"sync"
 	"sync/atomic"
-
-	"github.com/eventbroker/eventbroker/broker/notice"
 )
 
 // siblings are the services and loops of this process that are in the same group. Each call of a loop reads the list,
@@ -19,7 +16,6 @@ var families = familySet{byGroup: map[Group]*siblings{}}
 type familySet struct {
 	mu      sync.Mutex
 	byGroup map[Group]*siblings // the key is the result of Group.family
-	warned  recent[uint64]      // the HomeID of each file or cluster for which describeSecondConnection has warned
 }
 
 // add registers the service after its join, and returns its siblings.
@@ -45,36 +41,4 @@ func (set *familySet) remove(s *Service) {
 	if len(list) == 0 {
 		delete(set.byGroup, s.group.family())
 	}
-}
-
-// describeSecondConnection returns a warning if another connection of this process serves the same file or cluster,
-// but only once for each of these (SV-38). The broker takes each connection for a process. So after a crash, a record
-// that was alone in its connection seems guilty, although the record of the other connection has caused the crash.
-func (set *familySet) describeSecondConnection(group Group) *notice.Entry {
-	if group.HomeID == 0 || !slices.ContainsFunc(set.listOnOtherConnections(group), (*Service).Running) {
-		return nil
-	}
-	set.mu.Lock()
-	defer set.mu.Unlock()
-	if set.warned[group.HomeID] {
-		return nil
-	}
-	set.warned.add(group.HomeID)
-	return group.warning("this process serves from two connections", slog.String("home", group.Address),
-		slog.String("advice", "open the broker once and share it; otherwise a record that crashes the process can "+
-			"make a dead letter of a healthy record of the other connection"))
-}
-
-// listOnOtherConnections returns the services and loops with the same home as the group, but another connection.
-func (set *familySet) listOnOtherConnections(group Group) (others []*Service) {
-	set.mu.Lock()
-	defer set.mu.Unlock()
-	for _, family := range set.byGroup {
-		for _, other := range *family.list.Load() {
-			if other.group.HomeID == group.HomeID && other.group.Broker != group.Broker {
-				others = append(others, other)
-			}
-		}
-	}
-	return others
 }

@@ -1,7 +1,6 @@
 package service
 
 import (
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -85,24 +84,6 @@ func TestJoin_LosesNoWarningToAnother(t *testing.T) {
 		entry, _ := r.Join(t.Context())
 		assert.Equal(t, "more workers than partitions", entry.Message)
 		assert.Equal(t, []string{"about the group"}, r.logged())
-	})
-}
-
-// homes gives each test a HomeID of its own, because the process remembers its warnings.
-var homes atomic.Uint64
-
-// SV-38.
-func TestFamilies_WarnOnceOfASecondConnectionToAHome(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
-		home := homes.Add(1)
-		warns := func(group Group) bool { return len(newRig(t, Options{}, group).join().logged()) > 0 }
-		assert.False(t, warns(Group{}))
-		assert.False(t, warns(Group{}), "a second broker in memory")
-		assert.False(t, warns(Group{HomeID: homes.Add(1)}))
-		assert.False(t, warns(Group{HomeID: home, Broker: t}), "another home")
-		assert.False(t, warns(Group{HomeID: home, Broker: t, Name: "b"}), "the same connection")
-		assert.True(t, warns(Group{HomeID: home}))
-		assert.False(t, warns(Group{HomeID: home}))
 	})
 }
 

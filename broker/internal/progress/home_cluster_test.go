@@ -39,6 +39,7 @@ type replica struct {
 func openCluster(t *testing.T, o eventbroker.Options) home {
 	h := &clusterHome{options: o, log: newMemoryLog()}
 	driver.Connect = h.dial
+	simulated.ConnectionsAreProcesses = true
 	simulated.WatchInterval = time.Minute
 	simulated.TickInterval = time.Second // a longer step would count as an outage
 	simulated.RenewalInterval = 9 * time.Second

@@ -29,6 +29,7 @@ type fileHome struct {
 
 func openFile(t *testing.T, o eventbroker.Options) home {
 	h := &fileHome{path: filepath.Join(t.TempDir(), "orders.db"), options: o, sleepers: map[uintptr][]chan struct{}{}}
+	simulated.ConnectionsAreProcesses = true
 	simulated.FileKernel = h
 	t.Cleanup(func() { simulated.FileKernel = nil })
 	return h

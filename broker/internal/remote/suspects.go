@@ -11,7 +11,7 @@ type Suspects struct {
 	Topic, Group string
 	Records      int // the group's own suspects
 
-	// Member is the first member of the group whose connection runs or has booked a prime suspect, or empty. That
+	// Member is the first member of the group whose process runs or has booked a prime suspect, or empty. That
 	// record belongs to PrimeGroup of PrimeTopic.
 	Member, PrimeTopic, PrimeGroup string
 

@@ -21,6 +21,9 @@ type Kernel interface {
 // FileKernel is the kernel of the files that are opened from now on, or nil.
 var FileKernel Kernel
 
+// ConnectionsAreProcesses makes each new connection count as a process of its own, so that a test can play several.
+var ConnectionsAreProcesses bool
+
 // These intervals replace the periodic times of a cluster, unless they are 0.
 var (
 	WatchInterval   time.Duration // after which a client repeats a watch

@@ -32,13 +32,18 @@ func TestProgress_InAFile(t *testing.T) {
 
 func TestProgress_OnACluster(t *testing.T) {
 	skipUnlessLong(t)
+	testProgress(t, startCluster(t))
+}
+
+// startCluster starts a server and a replica, and returns the address of their broker.
+func startCluster(t *testing.T) string {
 	url := natstest.New(t, 1, natstest.Options{}).URL()
 	program := os.Getenv("EVENTBROKER_REPLICA")
 	require.NotEmpty(t, program, "EVENTBROKER_REPLICA must have the path of eventbroker-replica")
 	replica := start(t, program, "--server", url, "--name", "progress")
 	isReady := func() bool { return strings.Contains(replica.WholeOutput(), "INFO ready") }
 	require.Eventually(t, isReady, time.Minute, 100*time.Millisecond)
-	testProgress(t, url+"/progress")
+	return url + "/progress"
 }
 
 func skipUnlessLong(t *testing.T) {

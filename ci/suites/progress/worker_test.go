@@ -37,12 +37,19 @@ const (
 	hanging = "hanging"
 )
 
-var serveFlag = flag.String("serve", "", "be a worker of the broker at this address, and run no test")
+var (
+	serveFlag      = flag.String("serve", "", "be a worker of the broker at this address, and run no test")
+	serveTwiceFlag = flag.String("serve-twice", "", "the same with two connections; a space separates their addresses")
+)
 
 func TestMain(m *testing.M) {
 	flag.Parse()
 	if *serveFlag != "" {
 		fmt.Println("the service has ended:", serve(*serveFlag))
+		os.Exit(1)
+	}
+	if *serveTwiceFlag != "" {
+		fmt.Println("the services have ended:", serveTwice(strings.Fields(*serveTwiceFlag)))
 		os.Exit(1)
 	}
 	m.Run()

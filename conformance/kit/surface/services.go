@@ -86,11 +86,8 @@ const HandlerFailed = "handler failed"
 // GivenUp is the message of the log entry that needs [GivenUpLog]. The kit compares it like the [WorkerEntries].
 const GivenUp = "unhandled records were given up"
 
-// UnjudgedEntries are the beginnings of the log entries that depend on the home, or on the adapter's threads and
-// connections.
-var UnjudgedEntries = []string{
-	"created a new file", "run gets no signals", "this process serves from two",
-}
+// UnjudgedEntries are the beginnings of the log entries that depend on the home, or on the adapter's threads.
+var UnjudgedEntries = []string{"created a new file", "run gets no signals"}
 
 // ThrowIfCancelled is the result of a rule that needs [Cancellation].
 const ThrowIfCancelled = "throw_if_cancelled"

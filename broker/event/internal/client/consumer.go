@@ -61,7 +61,7 @@ func (c *Consumer) JoinNew(ctx context.Context, rules *base.Rules) (added base.A
 		return added, err
 	}
 	c.member.Rules = rules
-	added, err = AskUntil[base.Added](ctx, c.Connection, protocol.JoinWith, c.named(protocol.Call{}))
+	added, err = AskUntil[base.Added](ctx, c.Connection, protocol.JoinWith, c.named(protocol.Call{Process: c.Connection.process}))
 	c.member.Joined = added.Joined
 	c.hasUnlogged.Store(added.HasUnlogged)
 	return added, err

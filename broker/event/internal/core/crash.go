@@ -44,14 +44,15 @@ import (
 //
 // Invariants:
 //
-//   - All counts are in the [stored.Retries] and the failures of the records. Between calls, Crashes has no state, so a
-//     snapshot needs nothing of it.
+//   - All counts are in the [stored.Retries] and the failures of the records. Between calls, Crashes has no state
+//     of its own, so a snapshot needs nothing of it.
 //   - A loss is described before its first delivery ends, and records are acquitted after its last delivery has ended.
 //     Otherwise the order of the groups would decide which record has run alone, and which gets its attempt back.
 type Crashes struct {
-	topics   *table
-	call     *Call // the current call
-	estimate *stored.Estimate
+	topics    *table
+	call      *Call // the current call
+	processes processTable
+	estimate  *stored.Estimate
 
 	explained []int64 // the crashes of the records that the current call has convicted
 }

@@ -9,19 +9,19 @@ import (
 
 // A crash shows which record has caused it only if the suspects run apart (see crash_suspicion.go). But a process that
 // runs one record at a time holds up healthy records. So the isolation has two steps (CL-10). Both apply to a
-// connection with all its groups and topics, because a crash ends all its handlers:
+// process with all its connections, groups and topics, because a crash ends all its handlers:
 //
-//   - A connection runs one suspect at a time, beside ordinary records.
-//   - A prime suspect runs alone. A busy connection might never become idle, so a member first books the record. During
-//     a booking, the connection takes only prime suspects, and its running handlers can finish.
+//   - A process runs one suspect at a time, beside ordinary records.
+//   - A prime suspect runs alone. A busy process might never become idle, so a member first books the record. During
+//     a booking, the process takes only prime suspects, and its running handlers can finish.
 //
-// For example, a connection runs the records A and B when the prime suspect P becomes due. The next member that asks
-// books P, and gets no record. When A and B are settled, it takes P. When P is settled, the connection goes on.
+// For example, a process runs the records A and B when the prime suspect P becomes due. The next member that asks
+// books P, and gets no record. When A and B are settled, it takes P. When P is settled, the process goes on.
 //
 // Invariants:
 //
 //   - Each restriction has a deadline, because a handler may hang. A booking waits for a delivery until that has lasted
-//     for its member's HandOver. A running suspect restricts its connection for trialHandOvers times as long.
+//     for its member's HandOver. A running suspect restricts its process for trialHandOvers times as long.
 //   - Only members that take part in hand-overs are restricted, because only their losses count.
 //   - A restriction gives way to a send that waits for room, if the two could otherwise wait for each other. See
 //     takeTimes and lendRoom.
@@ -31,7 +31,8 @@ import (
 // Isolation decides when a member may take which kind of record. Only a replicated broker has it.
 type Isolation struct {
 	topics           *table
-	call             *Call                  // the current or last call
+	call             *Call // the current or last call
+	processes        processTable
 	senders          map[int64]*ownedSender // it only reads them
 	hasProgressRules *bool                  // a join may turn them on
 
@@ -45,7 +46,7 @@ const (
 	// 1 and a HandOver of five minutes, a healthy job of ten minutes would be lost beside the next suspect.
 	trialHandOvers = 3
 	// bookingMargin is for how many milliseconds a booking outlasts the deadlines of the deliveries that it waits for.
-	// Otherwise another member of the connection could take a record first.
+	// Otherwise another member of the process could take a record first.
 	bookingMargin = 1000
 )
 
@@ -87,7 +88,7 @@ func (iso *Isolation) takeTimes(t *topicState, m *member) takeTimes {
 	if !m.handsOver() {
 		return at
 	}
-	session := m.session()
+	own := iso.processes.of(m.session())
 	holdOthers := func(until int64, by *group) {
 		if until > at.others {
 			at.others = until
@@ -97,25 +98,25 @@ func (iso *Isolation) takeTimes(t *topicState, m *member) takeTimes {
 	// A handler may wait for room in this topic, which this member makes by settling records. To avoid a deadlock,
 	// neither a suspect of another topic nor a booking restricts the member then. Its records may thus run beside a
 	// prime suspect, which would be blamed for their crash. So lendRoom avoids most such waits.
-	var primeEnd int64 // of the prime suspect that the connection runs
+	var primeEnd int64 // of the prime suspect that the process runs
 	for d := range iso.runningSuspects {
 		switch g := d.holder.group; {
-		case d.claim.Session != session: // a suspect restricts only its own connection
+		case iso.processes.of(d.claim.Session) != own: // a suspect restricts only its own process
 		case !*iso.hasProgressRules && g == m.group: // as in earlier releases; see replicated_progress_rules.go
 			holdOthers(d.deadline(1), g)
 		case !*iso.hasProgressRules:
 			at.suspect = max(at.suspect, d.deadline(1))
 		case d.suspicion == primeSuspect:
 			primeEnd = max(primeEnd, d.deadline(trialHandOvers))
-			if !iso.waitsForRoom(session, t, d.claim.Taken) { // an earlier send cannot come from its handler
+			if !iso.waitsForRoom(own, t, d.claim.Taken) { // an earlier send cannot come from its handler
 				holdOthers(d.deadline(trialHandOvers), g)
 			}
-		case iso.suspectGroups[g] == t || !iso.waitsForRoom(session, t, 0):
+		case iso.suspectGroups[g] == t || !iso.waitsForRoom(own, t, 0):
 			at.suspect = max(at.suspect, d.deadline(trialHandOvers))
 		}
 	}
 	if due := m.primeDue(); due != base.Never {
-		idle := iso.idleAt(session)
+		idle := iso.idleAt(own)
 		if m.BookedUntil != 0 { // deliveries that have begun in spite of the booking must not put it off for ever
 			idle = min(idle, m.BookedUntil-bookingMargin)
 		}
@@ -124,10 +125,10 @@ func (iso *Isolation) takeTimes(t *topicState, m *member) takeTimes {
 	}
 	for booker := range iso.bookers {
 		if m.sharesRecordsWith(booker) {
-			// One booking is enough. A second would stop another connection for the same record.
+			// One booking is enough. A second would stop another process for the same record.
 			at.booking = max(at.booking, booker.BookedUntil)
 		}
-		if booker.session() == session && !iso.waitsForRoom(session, t, 0) {
+		if iso.processes.of(booker.session()) == own && !iso.waitsForRoom(own, t, 0) {
 			holdOthers(booker.BookedUntil, booker.group)
 		}
 	}
@@ -165,36 +166,42 @@ func (m *member) sharesRecordsWith(other *member) bool {
 	return other == m || (other.group == m.group && m.group.keys != nil)
 }
 
-// idleAt returns when the last delivery of the session has lasted for its HandOver, or 0 if the session has none. From
-// then on, the session counts as idle for a prime suspect.
-func (iso *Isolation) idleAt(session remote.Session) (at int64) {
-	for g := range iso.topics.allGroups {
-		for d := range g.takenBy(session) {
-			at = max(at, d.deadline(1))
+// idleAt returns when the last delivery of the process has lasted for its HandOver, or 0 if the process has none. From
+// then on, the process counts as idle for a prime suspect.
+func (iso *Isolation) idleAt(own process) (at int64) {
+	for _, session := range iso.processes.sessions(own) {
+		for g := range iso.topics.allGroups {
+			for d := range g.takenBy(session) {
+				at = max(at, d.deadline(1))
+			}
 		}
 	}
 	return at
 }
 
-// waitsForRoom reports whether a send of the session waits in this topic, and its call has a higher number than after.
-func (iso *Isolation) waitsForRoom(session remote.Session, t *topicState, after int64) bool {
+// waitsForRoom reports whether a send of the process waits in this topic, and its call has a higher number than after.
+func (iso *Isolation) waitsForRoom(own process, t *topicState, after int64) bool {
 	for _, s := range iso.senders {
-		if s.session == session && s.state == t && s.call > after && s.isWaiting() {
+		if s.state == t && s.call > after && s.isWaiting() && iso.processes.of(s.session) == own {
 			return true
 		}
 	}
 	return false
 }
 
-// lendRoom lets the current send exceed max_bytes by half if its connection runs a prime suspect. That handler may
-// otherwise wait for a service which its own isolation has stopped. The send never overtakes one of its connection. If
+// lendRoom lets the current send exceed max_bytes by half if its process runs a prime suspect. That handler may
+// otherwise wait for a service which its own isolation has stopped. The send never overtakes one of its process. If
 // lendRoom returns true, the caller must call endLoan.
 func (iso *Isolation) lendRoom(t *topicState) bool {
-	if !iso.isActive() || !t.account.budget.isFull() || iso.waitsForRoom(iso.call.Session, t, 0) {
+	if !iso.isActive() || !t.account.budget.isFull() {
+		return false
+	}
+	own := iso.processes.ofCall(iso.call)
+	if iso.waitsForRoom(own, t, 0) {
 		return false
 	}
 	for d := range iso.runningSuspects {
-		isOwnPrime := d.claim.Session == iso.call.Session && d.suspicion == primeSuspect
+		isOwnPrime := iso.processes.of(d.claim.Session) == own && d.suspicion == primeSuspect
 		if isOwnPrime && d.deadline(trialHandOvers) > iso.call.now {
 			t.account.budget.lent = t.account.budget.max / 2
 			return true
@@ -209,7 +216,7 @@ func (b *budget) endLoan() { b.lent = 0 }
 // It returns the member's times after that.
 func (iso *Isolation) book(t *topicState, m *member, now int64) takeTimes {
 	at := iso.takeTimes(t, m)
-	if at.booking <= now && now < at.prime { // the record is due, but the connection is busy
+	if at.booking <= now && now < at.prime { // the record is due, but the process is busy
 		m.BookedUntil = at.prime + bookingMargin
 		iso.bookers[m] = true
 		t.progressCount++ // the call may return no record, but has changed the state
@@ -268,7 +275,7 @@ func (iso *Isolation) pruneSuspects() {
 	iso.wasRestricted = iso.isRestricted()
 }
 
-// isRestricted reports whether suspects may keep some connection from a record.
+// isRestricted reports whether suspects may keep some process from a record.
 func (iso *Isolation) isRestricted() bool {
 	for d := range iso.runningSuspects {
 		if d.deadline(trialHandOvers) > iso.call.now {

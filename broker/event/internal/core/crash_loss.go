@@ -1,6 +1,7 @@
 package core
 
 import (
+	"cmp"
 	"iter"
 	"math"
 	"slices"
@@ -12,8 +13,10 @@ import (
 
 // A loss has the facts about a lost session that are the same for all its records.
 type loss struct {
-	number   int64 // of the call that reports it; records remember the crash by this number
-	ranAlone bool  // the session had one delivery, and no overdue handler; always false with the old rules
+	number   int64 // of the call that first reports a loss of its process; records remember the crash by this number
+	ranAlone bool  // the process had one delivery, and no overdue handler; always false with the old rules
+
+	isRepeated bool // another session of the process has already been lost with records
 
 	// hasOldRules is true if the progress rules do not hold. Only then can suspectsAll be true: one record has at most
 	// one attempt left, so all records of the session become suspects.
@@ -35,18 +38,35 @@ const maxStopLosses = 250
 // describeLoss collects the facts about the loss of the current call's session. It must run before any delivery ends;
 // otherwise the last record would seem to have run alone.
 func (c *Crashes) describeLoss(number int64, hasProgressRules bool) loss {
-	l := loss{number: number, hasOldRules: !hasProgressRules}
-	running := 0
+	earlier := c.processes[c.call.Session].Crash
+	l := loss{number: cmp.Or(earlier, number), isRepeated: earlier != 0, hasOldRules: !hasProgressRules}
 	for g := range c.topics.allGroups {
 		for d := range g.takenBy(c.call.Session) {
-			running++
 			l.suspectsAll = l.suspectsAll || (l.hasOldRules && d.attemptsAfterLoss() <= 1)
 		}
-		// A handler that has timed out may also have caused the crash, even if its member stops.
-		running += len(g.overdueIn(c.call.Session, true))
 	}
-	l.ranAlone = hasProgressRules && running == 1
+	own := c.processes.of(c.call.Session)
+	running := 0
+	for _, session := range c.processes.sessions(own) {
+		running += c.countRunning(session)
+	}
+	l.ranAlone = hasProgressRules && running == 1 && !l.isRepeated
+	if c.countRunning(c.call.Session) > 0 { // the losses of the other sessions will not find these records
+		c.processes.setCrash(own, l.number)
+	}
 	return l
+}
+
+// countRunning counts the session's records that may have caused a crash.
+func (c *Crashes) countRunning(session remote.Session) (n int) {
+	for g := range c.topics.allGroups {
+		for range g.takenBy(session) {
+			n++
+		}
+		// A handler that has timed out may also have caused the crash, even if its member stops.
+		n += len(g.overdueIn(session, true))
+	}
+	return n
 }
 
 // mark uses up a free loss if the member stops, and returns the kind of the loss. It stores that kind with the record,

@@ -66,6 +66,9 @@ func (c *Crashes) countOverdue(t *topicState, g *group, l loss) {
 		}
 		p := found[0]
 		retries := g.retriesOf(p)
+		if l.isRepeated && slices.Contains(retries.Incidents.Copy().OverdueCrashes, l.number) {
+			continue // another session of the process had such a handler, too
+		}
 		retries.OverdueLosses = min(retries.OverdueLosses+1, maxLosses)
 		c.changeIncidents(retries, func(i *stored.Incidents) {
 			i.OverdueCrashes = appendLast(i.OverdueCrashes, l.number, maxLosses)

@@ -10,8 +10,8 @@ import (
 
 // Two kinds of record can hold up a group after its workers have ended, and the call problems reports both (EX-56):
 //
-//   - Suspects. Each connection runs one suspect at a time. And a prime suspect of any group restricts its connection:
-//     while it runs or is booked, the connection's members take no ordinary records (crash_isolation.go).
+//   - Suspects. Each process runs one suspect at a time. And a prime suspect of any group restricts its process:
+//     while it runs or is booked, the process's members take no ordinary records (crash_isolation.go).
 //   - A record that keeps returning: it has come back from several workers that ended while they handled it. It is
 //     first in line each time, so it may end the next worker, too (crash_returns.go).
 
@@ -20,7 +20,7 @@ func (iso *Isolation) Suspects() (found []remote.Suspects) {
 	for _, t := range iso.topics.sorted() {
 		for _, g := range t.groupList.sorted() {
 			s := remote.Suspects{Topic: t.name, Group: g.name, Records: g.countSuspects()}
-			// A group without suspects may be restricted, too, because a connection has members in many groups.
+			// A group without suspects may be restricted, too, because a process has members in many groups.
 			if iso.isActive() {
 				iso.describeRestriction(t, g, &s)
 			}

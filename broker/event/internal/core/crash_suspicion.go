@@ -17,9 +17,9 @@ import (
 //	                    the attempt is settled
 //
 // For example, MaxAttempts is 3, and record A crashes its process twice while record B runs there, too. Both become
-// suspects. A connection runs one suspect at a time, so B now runs without A, and succeeds. A crashes a third time. If
+// suspects. A process runs one suspect at a time, so B now runs without A, and succeeds. A crashes a third time. If
 // it ran alone, it becomes a dead letter. Otherwise it becomes a prime suspect, and gets a fourth attempt, for which
-// its connection runs nothing else.
+// its process runs nothing else.
 //
 // Invariants:
 //
@@ -41,8 +41,8 @@ type suspicion int
 
 const (
 	cleared      suspicion = iota // an ordinary record; every record begins here
-	suspect                       // its connection runs no other suspect beside it
-	primeSuspect                  // its connection runs no other record beside it
+	suspect                       // its process runs no other suspect beside it
+	primeSuspect                  // its process runs no other record beside it
 	guilty                        // it becomes a dead letter, and is then convicted, if the group has room
 )
 

@@ -99,6 +99,4 @@ func (r *Replicated) keepsUnsettled() bool { return r.hasLevel(codec.UnsettledSt
 
 func (r *Replicated) sendsBehindDue() bool { return r.hasLevel(codec.DueFirst) }
 
-func (r *Replicated) knowsProcesses() bool { return r.hasLevel(codec.Processes) }
-
 func (r *Replicated) countsDuplicates() bool { return r.hasLevel(codec.Duplicates) }

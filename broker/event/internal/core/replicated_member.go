@@ -55,6 +55,7 @@ func (r *Replicated) claimMember(m base.Member, isNew bool) {
 		claim.Joined = g.claims.Members[m.Name].Joined
 	}
 	g.claims.Members[m.Name] = claim
+	r.processes.add(&r.call, &r.Estimate)
 	g.claims.Changed = r.number
 	g.beginCounters(r)
 	r.beginProgressRules()

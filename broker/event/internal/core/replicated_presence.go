@@ -44,6 +44,7 @@ func (r *Replicated) SetPresence(c Call, presence remote.Presence) {
 	if isLost {
 		r.Isolation.listSuspects()
 	}
+	r.processes.setPresence(c.Session, presence)
 	r.End()
 	// The room that the session's batches had reserved may now be free for other senders.
 	if (presence == remote.Gone && r.dropSenders()) || r.pauseBatches(isLost) {

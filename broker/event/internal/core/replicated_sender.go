@@ -65,6 +65,7 @@ func (r *Replicated) SendMany(topic string, records []base.ProducerRecord, mayWa
 }
 
 func (r *Replicated) claimSender(s *Sender) base.Sent {
+	r.processes.add(&r.call, &r.Estimate)
 	r.senders[r.number] = &ownedSender{Sender: s, session: r.call.Session, call: r.number}
 	if !r.sendersHaveDeadlines() {
 		return base.Sent{Waiting: r.number}

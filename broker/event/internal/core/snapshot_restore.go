@@ -24,6 +24,7 @@ func (r *Replicated) Restore(state *stored.State) {
 	r.progressRules = state.ProgressRules
 	r.level = codec.Level(state.Level)
 	r.call.Level = max(r.call.Level, r.level)
+	maps.Copy(r.processes, state.Sessions)
 	r.Isolation.listSuspects()
 	for _, number := range slices.Sorted(maps.Keys(state.Senders)) { // the order of the queues
 		saved := state.Senders[number]

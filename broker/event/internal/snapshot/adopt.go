@@ -47,6 +47,7 @@ func malformed(part string) error { return fmt.Errorf("it has a wrong %s", part)
 func adoptState(state *stored.State, blocks map[string]stored.TopicBlocks, from remote.BlockReader) error {
 	state.Stamp = 0
 	state.Senders = nil
+	state.Sessions = nil
 	for _, name := range slices.Sorted(maps.Keys(state.Topics)) {
 		if err := anyName.CheckName("topic", name); err != nil {
 			return err

@@ -36,7 +36,7 @@ type MemberClaim struct {
 // The lists are replaced and never changed, so copies share them.
 type MemberState struct {
 	YieldsUntil int64           // until then, it takes a retry only if it finds no other record (SV-27)
-	BookedUntil int64           // until then, its connection keeps itself free for a prime suspect (CL-10)
+	BookedUntil int64           // until then, its process keeps itself free for a prime suspect (CL-10)
 	Overdue     []base.Position // the records whose overdue handlers it still runs (CL-11)
 	Rejected    []int64         // its last deliveries that an operator has rejected (SV-28)
 	Stopping    bool            // the loss of its process costs its records no attempt (CL-12)
@@ -57,6 +57,12 @@ type DeliveryClaim struct {
 	Session remote.Session
 	Taken   int64 // number of the call
 	Paused  int64 // milliseconds of outages since then
+}
+
+// A Session says which process has opened a session (SV-38).
+type Session struct {
+	Process int64 // the random number that its client has named
+	Crash   int64 // number of the call that has found a busy session of this process lost, or 0
 }
 
 // NewClaims returns the claims of a group in which no session holds anything.

@@ -26,6 +26,7 @@ const (
 	positionBytes   = 12                  // a position or a delivery in a [MemberState]
 	memberBytes     = 26                  // the rest of a [MemberState]
 	redeliveryBytes = 48                  // the id of a redelivery
+	sessionBytes    = 32                  // a [Session] with its key
 	incidentBytes   = 16                  // an element of [Incidents], and the lengths of its lists
 
 	// IDOverhead is the most bytes that an [ID] takes in a run, with its part of the filter.
@@ -35,6 +36,7 @@ const (
 // AddLoaded counts by how much a loaded state can grow without a call that needs disk: numbers and times get
 // longer, each window gets an entry and each partition a segment, groups pause, and delayed records are cancelled.
 func (e *Estimate) AddLoaded(state *State) {
+	e.Growth += int64(numberBytes * len(state.Sessions))
 	for _, t := range state.Topics {
 		if t.IDs != nil {
 			e.addCancellations(t.Delays)
@@ -85,6 +87,9 @@ func (e *Estimate) AddMovedID() { e.Unsaved += IDOverhead }
 func (e *Estimate) AddNames(topic, group, member string, partitions int) {
 	e.Growth += int64(nameBytes + memberBytes + 2*(len(topic)+len(group)+len(member)) + partitionBytes*partitions)
 }
+
+// AddSession counts a [Session].
+func (e *Estimate) AddSession() { e.Growth += sessionBytes }
 
 // AddCounters counts the counters of a group.
 func (e *Estimate) AddCounters() { e.Growth += countersBytes }
