@@ -9,6 +9,9 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/state"
@@ -17,8 +20,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker/message"
 	"github.com/eventbroker/eventbroker/conformance/kit/fuzz/fuzztest"
 	"github.com/eventbroker/eventbroker/conformance/kit/gocall"
-	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
 )
 
 // The replicas are restored from a snapshot after every call, so a snapshot must have everything.
@@ -26,7 +27,7 @@ func TestBrokersAgreeWithTheModel(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow")
 	}
-	inPlainWorld(t, func(t *testing.T, w *world) { compareWithModel(t, w, w.reload, "event", "message") })
+	inYoungWorld(t, func(t *testing.T, w *world) { compareWithModel(t, w, w.reload, "event", "message") })
 }
 
 func compareWithModel(t *testing.T, w *world, afterCall func() error, systems ...string) {

@@ -55,7 +55,7 @@ func (c *collector) sweep(ctx context.Context) error {
 	older := c.pager.tables[0]
 	c.sweptAt = time.Now()
 	c.mu.Unlock()
-	names, err := c.pager.store.ListPages(ctx)
+	names, err := c.log.ListPages(ctx)
 	var dropped []pages.ID
 	for _, name := range names {
 		if id, isPage := pages.ParseName(name); isPage && older.HasDropped(id) {
@@ -87,7 +87,7 @@ func (c *collector) deleteGarbage(ctx context.Context) error {
 			if !older.HasDropped(id) { // the candidate is of a state that was replaced meanwhile
 				return nil
 			}
-			return c.pager.store.DeletePage(ctx, id.String())
+			return c.log.DeletePage(ctx, id.String())
 		})
 		if err != nil {
 			return err
@@ -103,7 +103,7 @@ func (c *collector) deleteGarbage(ctx context.Context) error {
 
 // readOlderTable returns the table of the servers' older snapshot, or nil if that is no checkpoint of this state.
 func (c *collector) readOlderTable(ctx context.Context) (*pages.Table, error) {
-	index, err := c.pager.store.Snapshots(ctx)
+	index, err := c.log.Snapshots(ctx)
 	if err != nil {
 		return nil, err
 	}

@@ -8,13 +8,14 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/state"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
-	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
 )
 
 // cut kills the replicas, keeps only the first entries, and starts new replicas.
@@ -34,13 +35,8 @@ func (w *world) cut(entries int) {
 
 // fork returns another world, with a copy of the first entries and one replica.
 func (w *world) fork(entries int) (*world, *process) {
-	other := &world{
-		t:         w.t,
-		dice:      w.dice,
-		grown:     make(chan struct{}),
-		snapshots: map[uint64][]byte{},
-		entries:   slices.Clone(w.entries[:entries]),
-	}
+	other := newWorld(w.t, w.dice)
+	other.entries = slices.Clone(w.entries[:entries])
 	p := other.start()
 	other.replicas[0].Store(p)
 	other.replicas[1].Store(p)
@@ -62,7 +58,7 @@ func TestIdentity_AClientRefusesAnotherLog(t *testing.T) {
 		"other clients":   "lost its end",
 		"the first calls": "lost its end",
 	} {
-		inPlainWorld(t, func(t *testing.T, w *world) {
+		inYoungWorld(t, func(t *testing.T, w *world) {
 			length := func() int {
 				synctest.Wait()
 				return len(w.entries)
@@ -113,7 +109,7 @@ func TestIdentity_ResultsAreLostWhileTheyAreFetched(t *testing.T) {
 }
 
 func TestIdentity_AClientOutlastsAStrayReplica(t *testing.T) {
-	inPlainWorld(t, func(t *testing.T, w *world) {
+	inYoungWorld(t, func(t *testing.T, w *world) {
 		b, _ := w.connect(Options{})
 		_, stray := w.fork(0)
 		right := w.replicas[0].Swap(stray)
@@ -129,20 +125,20 @@ func TestIdentity_AClientOutlastsAStrayReplica(t *testing.T) {
 }
 
 func TestIdentity_AReplicaRefusesTheSnapshotOfAnotherLog(t *testing.T) {
-	inPlainWorld(t, func(t *testing.T, w *world) {
+	inYoungWorld(t, func(t *testing.T, w *world) {
 		b, _ := w.connect(Options{})
 		require.NoError(t, b.Close())
 		other, _ := w.fork(0)
 		b, _ = other.connect(Options{})
 		causeSnapshots(b)
-		r := NewReplica(other, w.replicas[0].Load().options)
+		r := NewReplica(other.pages, w.replicas[0].Load().options)
 		r.state = w.replicas[0].Load().state
 		require.ErrorContains(t, r.Run(t.Context()), "damaged: the snapshot belongs to another log")
 	})
 }
 
 func TestCompare_FindsAnEarlierEntryThatDiffers(t *testing.T) {
-	inPlainWorld(t, func(t *testing.T, w *world) {
+	inYoungWorld(t, func(t *testing.T, w *world) {
 		b, _ := w.connect(Options{})
 		must(b.Publish("t", 0, "a pen"))
 		require.NoError(t, b.Close())
@@ -174,7 +170,7 @@ func TestCompare_APeerThatIsFarBehindIsNoDifference(t *testing.T) {
 
 func TestCompare_OfTwoLogsOneGoesOn(t *testing.T) {
 	for _, used := range []bool{true, false} {
-		inPlainWorld(t, func(t *testing.T, w *world) {
+		inYoungWorld(t, func(t *testing.T, w *world) {
 			other, short := w.fork(0)
 			if used {
 				other.connect(Options{})
@@ -195,7 +191,7 @@ func TestCompare_OfTwoLogsOneGoesOn(t *testing.T) {
 
 // The replica with the shorter log stops, even if it leads and no client has a level with a digest.
 func TestCompare_FindsALostEnd(t *testing.T) {
-	inPlainWorld(t, func(t *testing.T, w *world) {
+	inYoungWorld(t, func(t *testing.T, w *world) {
 		for range 10 {
 			require.NoError(t, w.Append(protocol.Encode(codec.First, protocol.Batch{})))
 		}
@@ -214,7 +210,7 @@ func TestCompare_FindsALostEnd(t *testing.T) {
 
 // The entry that shows the loss has a request of a client.
 func TestCompare_ALogThatHasLostItsEndGivesNoAnswer(t *testing.T) {
-	inPlainWorld(t, func(t *testing.T, w *world) {
+	inYoungWorld(t, func(t *testing.T, w *world) {
 		r := w.replicas[0].Load()
 		synctest.Wait()
 		r.Compare(Peer{Name: "long", Digest: LogDigest{Position: r.position() + 1}})
@@ -227,7 +223,7 @@ func TestCompare_ALogThatHasLostItsEndGivesNoAnswer(t *testing.T) {
 }
 
 func TestForeignEntries(t *testing.T) {
-	inPlainWorld(t, func(t *testing.T, w *world) {
+	inYoungWorld(t, func(t *testing.T, w *world) {
 		b, _ := w.connect(Options{})
 		opening := func(level codec.Level) []byte {
 			hello := level.Append(nil, protocol.Hello{Lease: time.Hour})

@@ -12,7 +12,7 @@ import (
 )
 
 // A state machine reads no clock, and drops what has expired only when it gets a call. If no client makes a call, a
-// replica connects like a client and makes one. So replicas of earlier versions apply it, too.
+// replica connects like a client and makes one. So replicas of the last release apply it, too.
 
 const (
 	// expiryCheck is the mean time between two checks of a replica. The times are random, so one replica mostly comes
@@ -43,10 +43,10 @@ func (r *Replica) expire(ctx context.Context) {
 func (r *Replica) dueExpiries() (due []expiry) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	level := r.state.Level // a higher level would stop the replicas of an earlier version
-	if !r.Healthy() || level < codec.Expiry {
+	if !r.Healthy() {
 		return nil
 	}
+	level := r.ownLevel()
 	overdue := r.now().Add(-expiryDelay).UnixMilli()
 	for system, m := range r.state.Machines {
 		if expirer, ok := m.(remote.Expirer); ok && expirer.ExpiryDue() <= overdue {

@@ -14,15 +14,17 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/state"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/codec/codectest"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
-	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
 )
 
 // The constants decide what an entry does.
@@ -196,9 +198,8 @@ func dropWording(e *remote.Error) {
 
 // connectAhead connects like a client of the next level.
 func (w *world) connectAhead(o Options) (*event.Broker, error) {
-	defer func(level codec.Level) { clientLevel = level }(clientLevel)
-	clientLevel++
-	b, err := Connect(w.t.Context(), &fakeTransport{world: w}, 2, o)
+	c, err := connect(w.t.Context(), &fakeTransport{world: w}, codec.Latest+1, "event", new(2), o)
+	b, err := wrap(c, err, private.NewRemote)
 	if err == nil {
 		w.t.Cleanup(func() { _ = b.Close() })
 	}
@@ -207,9 +208,9 @@ func (w *world) connectAhead(o Options) (*event.Broker, error) {
 
 // upgrade replaces a replica by a replica of the next level.
 func (w *world) upgrade(i int) {
-	w.ahead = 1
+	w.latest = codec.Latest + 1
 	w.restart(i)
-	w.ahead = 0
+	w.latest = 0
 	<-w.replicas[i].Load().Ready()
 }
 
@@ -264,9 +265,9 @@ func TestLevels_ASnapshotKeepsTheHighestLevel(t *testing.T) {
 // Otherwise busy clients of one level would starve the clients of another level.
 func TestLevels_TheOldestRequestChoosesTheLevel(t *testing.T) {
 	r := NewReplica(nil, ReplicaOptions{})
-	r.latest = 3
-	for client, level := range []codec.Level{2, 3, 1, 2, 1} {
-		r.Handle(protocol.Encode(level, protocol.Request{Client: uint64(client)}), nil)
+	r.latest = codec.OldestClient + 2
+	for client, newer := range []codec.Level{1, 2, 0, 1, 0} {
+		r.Handle(protocol.Encode(codec.OldestClient+newer, protocol.Request{Client: uint64(client)}), nil)
 	}
 	for _, want := range [][]protocol.Request{{{Client: 0}, {Client: 3}}, {{Client: 1}}, {{Client: 2}, {Client: 4}}} {
 		data, _ := r.nextBatch(1)

@@ -35,14 +35,13 @@ func (g *growth) addEntry(e *protocol.Entry) (calls int64) {
 // addCheckpoint follows a checkpoint of the state. Its snapshot's true size is known only when it is stored.
 func (g *growth) addCheckpoint(s *state.State, isFirst bool) {
 	g.addSnapshot(g.snapshotSize+g.entryBytes, s.Records())
-	if isFirst { // the size of the whole snapshot would delay the next checkpoint
+	if isFirst { // the size of a snapshot without pages would delay the next checkpoint
 		g.snapshotSize = 0
 	}
 	g.snapshotSize = max(g.snapshotSize, s.PagedSize)
 	g.restart()
 }
 
-// addSnapshot also follows a snapshot that has failed; otherwise a drain would repeat it every second.
 func (g *growth) addSnapshot(bytes, records int) {
 	g.kept = [2]keptSnapshot{{bytes, records}, g.kept[0]}
 }
@@ -54,7 +53,7 @@ func (g *growth) restart() {
 
 // isDrained reports whether a snapshot of the state would replace a much larger one, of more than leastBytes.
 // A drain adds little to the log, so the log's growth would leave the large snapshots on the servers for long. This is
-// for the records inside snapshots; [pager.hasGarbage] is for those in pages.
+// for the message broker, whose records are inside the snapshots; [pager.hasGarbage] is for those in pages.
 func (g *growth) isDrained(s *state.State, leastBytes int) bool {
 	return slices.ContainsFunc(g.kept[:], func(kept keptSnapshot) bool {
 		return kept.bytes > leastBytes && kept.records > drainFactor*s.Records()

@@ -15,7 +15,7 @@ import (
 )
 
 func TestLinger_ASendAndAnAckShareAnEntry(t *testing.T) {
-	inPlainWorld(t, func(t *testing.T, w *world) {
+	inYoungWorld(t, func(t *testing.T, w *world) {
 		b := must(Connect(t.Context(), distantTransport{&fakeTransport{world: w}}, 100, Options{}))
 		defer func() { _ = b.Close() }()
 		must(b.Create("t", 1))
@@ -41,7 +41,7 @@ func TestLinger_ASendAndAnAckShareAnEntry(t *testing.T) {
 }
 
 func TestLinger_ASenderDoesNotOutrunABusyWorker(t *testing.T) {
-	inPlainWorld(t, func(t *testing.T, w *world) {
+	inYoungWorld(t, func(t *testing.T, w *world) {
 		b := must(Connect(t.Context(), distantTransport{&fakeTransport{world: w}}, 10, Options{}))
 		defer func() { _ = b.Close() }()
 		must(b.Create("t", 1))

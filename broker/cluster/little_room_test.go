@@ -5,8 +5,6 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
-
-	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
 
 // Something else has taken most of the room of the reserve. The topic t has sparse pages. Deleting the topic u frees
@@ -14,9 +12,8 @@ import (
 func TestSpace_CopiesOfSparsePagesFitTheReserveThatIsLeft(t *testing.T) {
 	for _, room := range []int64{35_000, 60_000, 120_000} {
 		inSmallQuota(t, 1<<30, func(t *testing.T, q *quota) {
-			clientLevel = codec.Rewrites - 1
+			q.lacksRewrites.Store(true)
 			b := q.newBacklogger(1<<30, 1000)
-			clientLevel = codec.Latest
 			must(b.Create("u", 1))
 			for range 1000 {
 				must(b.Publish("u", 0, b.payload(0)))
@@ -26,7 +23,7 @@ func TestSpace_CopiesOfSparsePagesFitTheReserveThatIsLeft(t *testing.T) {
 			b.work(failEvery(7))
 			q.checkpointTwice()
 			require.NoError(t, b.Close())
-			q.awaitQuiet()
+			time.Sleep(time.Minute) // until the replicas have deleted what they can
 			q.limit.Store(q.used() - q.pageBytes(reservePrefix) + room)
 
 			b = q.upgrade(b.sent)

@@ -34,7 +34,7 @@ func (r *Replica) restoreSnapshot(ctx context.Context) error {
 	if last == nil || !isDropped {
 		return nil
 	}
-	index, err := r.pager.store.Snapshots(ctx)
+	index, err := r.log.Snapshots(ctx)
 	if err != nil || index.Newest.Through >= last.Meta.Position {
 		return err
 	}

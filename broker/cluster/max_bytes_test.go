@@ -6,13 +6,14 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
-	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
 )
 
 func withMaxBytes(limit int64) Options { return Options{Options: broker.Options{MaxBytes: limit}} }
@@ -66,8 +67,8 @@ func TestMaxBytes_ClientsMayNameEachLimitThatTheBrokerHasHad(t *testing.T) {
 		w.restart(0)
 		<-w.replicas[0].Load().Ready()
 		for _, limit := range []int64{1000, 2000, 3000} {
-			require.NoError(t, open(6, 2, limit))
-			require.ErrorContains(t, open(6, 3, limit), "capacity_per_partition")
+			require.NoError(t, open(codec.OldestClient, 2, limit))
+			require.ErrorContains(t, open(codec.OldestClient, 3, limit), "capacity_per_partition")
 			existing := must(ConnectExisting(t.Context(), &fakeTransport{world: w}, withMaxBytes(limit)))
 			assert.EqualValues(t, 2000, existing.Options().MaxBytes)
 			_ = existing.Close()

@@ -11,6 +11,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/internal/archive"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/ctxerr"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
@@ -38,7 +39,7 @@ func WithMove(ctx context.Context, t Transport, timeout time.Duration, use func(
 	if err := remote.CheckTimeout(timeout); err != nil {
 		return err
 	}
-	sender := &requestSender{transport: t, level: clientLevel, hello: protocol.Hello{Lease: copyLease}}
+	sender := &requestSender{transport: t, level: codec.Latest, hello: protocol.Hello{Lease: copyLease}}
 	opening, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	if err := sender.open(opening); err != nil {

@@ -49,7 +49,7 @@ func (s *pageSource) get(ctx context.Context, name string) ([]byte, error) {
 // isNeeded reports whether no replica can have deleted the page so far.
 func (s *pageSource) isNeeded(ctx context.Context, id pages.ID) bool {
 	p := s.pager
-	index, _ := p.store.Snapshots(ctx) // without the index, the state alone decides
+	index, _ := p.log.Snapshots(ctx) // without the index, the state alone decides
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	table := p.state.Pages
@@ -63,7 +63,7 @@ func (s *pageSource) storeCached(ctx context.Context, id pages.ID) ([]byte, erro
 	if data == nil {
 		return nil, pages.ErrMissing
 	}
-	if err := p.store.PutPage(ctx, id.String(), data); err != nil {
+	if err := p.log.PutPage(ctx, id.String(), data); err != nil {
 		p.faults.warn("cannot store a lost page again", "page", id.String(), "error", err)
 	} else {
 		p.faults.warn("the servers had lost a page; it is stored again from the cache", "page", id.String())

@@ -102,11 +102,6 @@ func (s *pageStore) Snapshots(ctx context.Context) (index pages.Index, err error
 	return index, err
 }
 
-func (s *pageStore) Save(ctx context.Context, through uint64, write func(io.Writer) error) error {
-	index, _ := s.Snapshots(ctx)
-	return s.SaveAfter(ctx, index.Newest, pages.Snapshot{Through: through}, write)
-}
-
 func (s *pageStore) SaveAfter(ctx context.Context, newest, next pages.Snapshot, write func(io.Writer) error) error {
 	var data output
 	if err := write(&data); err != nil {
@@ -117,9 +112,8 @@ func (s *pageStore) SaveAfter(ctx context.Context, newest, next pages.Snapshot, 
 			return nil
 		}
 		s.index = pages.Index{Newest: next, Older: newest}
-		return s.world.Save(ctx, next.Through, func(w io.Writer) error {
-			return errorOf(io.WriteString(w, data.String()))
-		})
+		s.keepSnapshot(next.Through, []byte(data.String()))
+		return nil
 	})
 }
 
@@ -138,7 +132,7 @@ func (s *pageStore) all() map[pages.ID][]byte {
 
 // checkpoint orders a checkpoint, which the serving replica stores.
 func (w *world) checkpoint(blockSize int64) {
-	w.store(Entry{Data: protocol.Encode(codec.Pages, protocol.Batch{BlockSize: blockSize})})
+	w.store(Entry{Data: protocol.Encode(codec.OldestClient, protocol.Batch{BlockSize: blockSize})})
 	synctest.Wait()
 }
 
@@ -153,7 +147,7 @@ func (w *world) compareReplicas() error {
 
 // newIdleReplica returns a replica that does not run, so that a test can make its steps in the order of a race.
 func newIdleReplica() (*Replica, *pageStore) {
-	store := &pageStore{world: &world{}, byName: map[string][]byte{}}
+	store := newWorld(nil, nil).pages
 	return NewReplica(store, ReplicaOptions{Logger: slog.New(slog.DiscardHandler)}), store
 }
 
@@ -161,6 +155,6 @@ func newIdleReplica() (*Replica, *pageStore) {
 func applyNext(t *testing.T, r *Replica, b protocol.Batch) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	e := Entry{Position: r.state.Position + 1, Time: time.Now(), Data: protocol.Encode(codec.Pages, b)}
-	assert.NoError(t, r.apply(t.Context(), e))
+	e := Entry{Position: r.state.Position + 1, Time: time.Now(), Data: protocol.Encode(codec.OldestClient, b)}
+	assert.NoError(t, r.apply(e))
 }

@@ -9,7 +9,6 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/state"
-	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/pages"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
@@ -21,7 +20,6 @@ const maxCache = 512 << 20
 // stores pages. Its decisions reach the state only through entries of the log, so all replicas make the same pages.
 type pager struct {
 	*shared
-	store  pages.Store // nil if the log keeps only whole snapshots
 	cache  *pages.Cache
 	stored signal // the last checkpoint was stored
 
@@ -56,7 +54,7 @@ func (l tableList) mayFollow(newest pages.Snapshot) bool {
 func (p *pager) fetch(ctx context.Context, name string, failed func()) ([]byte, error) {
 	for limit := attemptTime; ctx.Err() == nil; limit = min(2*limit, longestAttempt) {
 		attempt, cancel := context.WithTimeout(ctx, limit)
-		data, err := p.store.GetPage(attempt, name)
+		data, err := p.log.GetPage(attempt, name)
 		cancel()
 		if err == nil || errors.Is(err, pages.ErrMissing) || ctx.Err() != nil {
 			return data, err
@@ -82,12 +80,12 @@ func (p *pager) storeSnapshot(
 	ctx context.Context, newest pages.Snapshot, s *state.Snapshot, pinned map[pages.ID][]byte,
 ) error {
 	err := pages.Each(pages.Sorted(pinned), func(id pages.ID) error {
-		return p.store.PutPage(ctx, id.String(), pinned[id])
+		return p.log.PutPage(ctx, id.String(), pinned[id])
 	})
 	if err != nil {
 		return err
 	}
-	return p.store.SaveAfter(ctx, newest, s.Meta.Pages.Snapshot, func(w io.Writer) error {
+	return p.log.SaveAfter(ctx, newest, s.Meta.Pages.Snapshot, func(w io.Writer) error {
 		var size byteCount
 		err := s.Write(io.MultiWriter(w, &size))
 		if err == nil {
@@ -124,8 +122,6 @@ func (p *pager) openCache(fetch func(name string) ([]byte, error)) {
 	p.cache = pages.NewCache(p.options.leastCache(), fetch)
 	p.state.Reader.Cache = p.cache
 }
-
-func (p *pager) usesPages() bool { return p.store != nil && p.state.Level >= codec.Pages }
 
 // isBehind reports whether the last checkpoint is not stored, although the log has grown by enough for the next one,
 // and by at least this many bytes.

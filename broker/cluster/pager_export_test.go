@@ -1,9 +1,7 @@
 package cluster
 
 import (
-	"bytes"
 	"fmt"
-	"io"
 	"strings"
 	"sync"
 	"testing"
@@ -16,7 +14,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/archive"
-	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/pages"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
@@ -133,78 +130,6 @@ func TestExport_StoresALostPageFromTheCache(t *testing.T) {
 		require.NoError(t, w.pages.PutPage(t.Context(), id.String(), []byte("garbage")))
 		assert.EqualValues(t, exportedRecords, must(count(w, func() {})))
 		assert.True(t, id.IsIntact(w.pages.all()[id]))
-	})
-}
-
-func TestExport_ForAnOlderClientLosesNothingOrNamesTheClient(t *testing.T) {
-	inWorld(t, func(t *testing.T, w *world) {
-		const older = codec.Pages - 1
-		b, _ := w.fillForExport()
-		var data bytes.Buffer
-		download := func() error {
-			clientLevel = older
-			defer func() { clientLevel = codec.Latest }()
-			return w.move(&fakeTransport{world: w}, func(m *Move) error {
-				return errorOf(m.Download(t.Context(), func() (io.Writer, error) { return &data, nil }))
-			})
-		}
-		require.NoError(t, download())
-		assert.Equal(t, snapshotsOf(w.export()), snapshotsOf(must(archive.Read(&data, older))))
-
-		must(b.JoinWith("t", "g", "m", event.Rules{}))
-		err := download()
-		require.ErrorIs(t, err, broker.ErrInvalidArgument)
-		assert.ErrorContains(t, err, "upgrade this command or library")
-	})
-}
-
-func TestExport_WorksForAClientOfLevel7(t *testing.T) {
-	withExporters(t, func(t *testing.T, w *world, count exporter) {
-		w.fillForExport()
-		clientLevel = codec.Pages
-		defer func() { clientLevel = codec.Latest }()
-		assert.EqualValues(t, exportedRecords, must(count(w, func() {})))
-	})
-}
-
-func TestExport_ForAnOlderClientLeavesOutTheCrashesOfRecords(t *testing.T) {
-	for _, hasPages := range []bool{false, true} {
-		inWorld(t, func(t *testing.T, w *world) {
-			if hasPages {
-				w.fillForExport()
-			} else {
-				w.connect(Options{})
-			}
-			c := &fakeTransport{world: w}
-			b := must(ConnectExisting(t.Context(), c, Options{}))
-			t.Cleanup(func() { _ = b.Close() })
-			for _, order := range []event.Order{event.ByKey, event.ByPartition} {
-				topic := string(order)
-				must(b.Create(topic, 1))
-				must(b.Publish(topic, 0, "a"))
-				must(b.JoinWith(topic, "g", "m", event.Rules{Order: order}))
-				require.Len(t, take(b, topic, "m"), 1)
-			}
-			lose(c)
-			clientLevel = codec.Incidents - 1
-			defer func() { clientLevel = codec.Latest }()
-			assert.NoError(t, w.move(&fakeTransport{world: w}, func(m *Move) error {
-				return errorOf(m.Download(t.Context(), func() (io.Writer, error) { return io.Discard, nil }))
-			}))
-			assert.Positive(t, must(countByCheck(w, func() {})))
-			assert.NoError(t, w.compareReplicas())
-		})
-	}
-}
-
-func TestCheck_ForAnOlderClientAfterARewriteOfIDs(t *testing.T) {
-	inSmallQuota(t, 1<<30, func(t *testing.T, q *quota) {
-		q.rewriteIDs()
-		wanted := must(countByCheck(q.world, func() {}))
-		clientLevel = codec.Rewrites - 1
-		defer func() { clientLevel = codec.Latest }()
-		assert.Equal(t, wanted, must(countByCheck(q.world, func() {})))
-		assert.NoError(t, q.compareReplicas(), "the check has changed the state")
 	})
 }
 

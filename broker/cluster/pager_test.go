@@ -179,24 +179,6 @@ func TestPages_AReplicaThatDiffersLoadsTheStoredState(t *testing.T) {
 	})
 }
 
-func TestPages_ConvertAnEarlierLevel(t *testing.T) {
-	inWorld(t, func(t *testing.T, w *world) {
-		old := w.connectAt(codec.Pages-1, &fakeTransport{world: w}, 100)
-		must(old.Create("t", 1))
-		for i := range 100 {
-			must(old.Publish("t", 0, numbered(i)))
-			synctest.Wait()
-		}
-		require.Empty(t, w.pages.all(), "replicas of the earlier version may still run")
-		must(w.connectAt(codec.Pages, &fakeTransport{world: w}, 100).Join("t", "g", "m"))
-		time.Sleep(10 * time.Second)
-		assert.NotZero(t, must(w.pages.Snapshots(t.Context())).Older.Sum, "no whole snapshot is left")
-		w.restartAll()
-		drainNumbered(t, old, 0, 100)
-		assert.Greater(t, w.pages.fetched.Load(), int64(100*100))
-	})
-}
-
 func TestPages_TheCacheGrowsForManyReaders(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		const partitions, groups, apart = 8, 10, 40
@@ -266,7 +248,7 @@ func TestPages_AReplicaThatFallsBehindLoadsASnapshot(t *testing.T) {
 			w.entries = append(w.entries, Entry{
 				Position: uint64(len(w.entries) + 1),
 				Time:     time.Now(),
-				Data:     protocol.Encode(codec.Pages, protocol.Batch{BlockSize: 64}),
+				Data:     protocol.Encode(codec.OldestClient, protocol.Batch{BlockSize: 64}),
 			})
 		}
 		w.mu.Unlock()

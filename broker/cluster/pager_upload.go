@@ -4,14 +4,13 @@ import (
 	"slices"
 
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
-	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
 
 // The caller of these methods holds p.mu.
 
 // uploadBlockSize returns 0 if the broker should come as an archive. A small one then takes space only in the log.
 func (p *pager) uploadBlockSize(e protocol.Extent) int64 {
-	if !p.usesPages() || e.Bytes < int64(p.options.SnapshotBytes)/4 {
+	if e.Bytes < int64(p.options.SnapshotBytes)/4 {
 		return 0
 	}
 	return p.options.blockSizeFor(e)
@@ -24,7 +23,7 @@ func (p *pager) delaysUpload(q *protocol.Request) bool {
 }
 
 // checkpointImports orders a checkpoint for the last blocks of an upload, and after a large import of either form.
-func (p *pager) checkpointImports(b *protocol.Batch, level codec.Level) {
+func (p *pager) checkpointImports(b *protocol.Batch) {
 	needsOne := slices.ContainsFunc(b.Requests, func(q protocol.Request) bool {
 		if q.Kind == protocol.ImportRequest {
 			c := p.state.Find(&q)
@@ -32,11 +31,7 @@ func (p *pager) checkpointImports(b *protocol.Batch, level codec.Level) {
 		}
 		return q.Kind == protocol.LastBlocksRequest || q.Kind == protocol.CommitRequest
 	})
-	switch {
-	case !needsOne || p.store == nil:
-	case level >= codec.Pages: // in the same entry, because the commit relies on it
+	if needsOne { // in the same entry, because the commit relies on it
 		b.BlockSize = p.blockSize()
-	case p.usesPages():
-		p.order()
 	}
 }

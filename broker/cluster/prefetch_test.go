@@ -35,14 +35,14 @@ type busyService struct {
 	isSlow   atomic.Bool
 }
 
-func (w *world) startBusyService(operatorLevel codec.Level) *busyService {
-	connect := func(level codec.Level) *event.Broker {
-		return w.connectAt(level, distantTransport{&fakeTransport{world: w}}, backlog)
+func (w *world) startBusyService() *busyService {
+	connect := func() *event.Broker {
+		return w.connectAt(codec.Latest, distantTransport{&fakeTransport{world: w}}, backlog)
 	}
-	s := &busyService{operator: connect(operatorLevel)}
+	s := &busyService{operator: connect()}
 	must(s.operator.Create("t", 1))
 	must(s.operator.PublishMany("t", make([]event.Message, backlog)))
-	w.serve(connect(codec.Latest), "t", func(context.Context, *event.HeldRecord) error {
+	w.serve(connect(), "t", func(context.Context, *event.HeldRecord) error {
 		s.begun.Add(1)
 		s.running.Add(1)
 		defer s.running.Add(-1)
@@ -64,22 +64,17 @@ func (w *world) startBusyService(operatorLevel codec.Level) *busyService {
 
 // SV-23. The service's answer needs as long as the operator's, so here it does not even need the round trip.
 func TestPrefetch_HearsOfAnotherConnectionsCall(t *testing.T) {
-	pause := func(b *event.Broker) { must(b.Pause("t", "g")) }
-	for name, test := range map[string]struct {
-		level codec.Level
-		call  func(*event.Broker)
-	}{
-		"pause":                     {codec.Latest, pause},
-		"pause of the last release": {5, pause},
-		"seek":                      {codec.Latest, func(b *event.Broker) { must(b.SeekTo("t", "g", event.End)) }},
-		"leave":                     {codec.Latest, func(b *event.Broker) { must(b.Leave("t", "g", "m")) }},
-		"delete_group":              {codec.Latest, func(b *event.Broker) { must(b.DeleteGroup("t", "g")) }},
-		"delete_topic":              {codec.Latest, func(b *event.Broker) { must(b.DeleteTopic("t")) }},
+	for name, call := range map[string]func(*event.Broker){
+		"pause":        func(b *event.Broker) { must(b.Pause("t", "g")) },
+		"seek":         func(b *event.Broker) { must(b.SeekTo("t", "g", event.End)) },
+		"leave":        func(b *event.Broker) { must(b.Leave("t", "g", "m")) },
+		"delete_group": func(b *event.Broker) { must(b.DeleteGroup("t", "g")) },
+		"delete_topic": func(b *event.Broker) { must(b.DeleteTopic("t")) },
 	} {
 		t.Run(name, func(t *testing.T) {
 			inWorld(t, func(t *testing.T, w *world) {
-				s := w.startBusyService(test.level)
-				test.call(s.operator)
+				s := w.startBusyService()
+				call(s.operator)
 				require.Positive(t, s.running.Load(), "the service has not used up its records ahead")
 				time.Sleep(time.Millisecond)
 				begun := s.begun.Load()
@@ -93,7 +88,7 @@ func TestPrefetch_HearsOfAnotherConnectionsCall(t *testing.T) {
 // SV-23. This is how the manual waits for the handlers.
 func TestPrefetch_APausedGroupBecomesQuiet(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
-		s := w.startBusyService(codec.Latest)
+		s := w.startBusyService()
 		status := func() event.GroupStatus { return must(s.operator.Inspect("t")).Groups[0] }
 		must(s.operator.Pause("t", "g"))
 		paused := time.Now()

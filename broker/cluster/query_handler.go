@@ -3,13 +3,10 @@ package cluster
 import (
 	"context"
 	"errors"
-	"fmt"
 	"io"
 	"time"
 
-	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
-	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/pages"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
@@ -51,14 +48,11 @@ func (h *queryHandler) mayAnswer(p pending, q protocol.Query) bool {
 
 func (h *queryHandler) startQuery(p pending, q protocol.Query) {
 	reply := func(value any) { p.answer(&protocol.Answer{Data: p.level.Append(nil, value)}) }
-	log, checksStart := h.pager.store.(interface {
-		CheckStart(context.Context, uint64) error
-	})
 	switch {
-	case q.Disk && q.Paged && checksStart:
+	case q.Disk && q.Paged:
 		end := h.state.Position
 		h.startAnswer(p, q.ID, leastWeight, func(ctx context.Context) func(io.Writer) error {
-			return func(io.Writer) error { return log.CheckStart(ctx, end) }
+			return func(io.Writer) error { return h.log.CheckStart(ctx, end) }
 		})
 	case q.Disk:
 		reply(remote.Disk{IsCluster: true, IsFull: h.space.refusesSends()})
@@ -66,45 +60,36 @@ func (h *queryHandler) startQuery(p pending, q protocol.Query) {
 		reply(h.state.ExistingBrokers())
 	case q.Upload != nil:
 		reply(h.pager.uploadBlockSize(*q.Upload))
+	case q.System != "":
+		h.queryBroker(p, q)
+	case p.level < h.state.Level:
+		p.answer(&protocol.Answer{Error: remote.NewError(errTooOldForState)})
 	case q.Paged:
 		h.startCheck(p, q.ID)
-	case q.System == "":
-		h.startAnswer(p, q.ID, streamWeight, func(ctx context.Context) func(io.Writer) error {
-			return h.export(ctx, p.level)
-		})
 	default:
-		h.queryBroker(p, q)
+		h.startAnswer(p, q.ID, streamWeight, h.export)
 	}
 }
 
-// export returns a function that writes the current state with all its records, for a client of this level.
-func (h *queryHandler) export(ctx context.Context, level codec.Level) func(io.Writer) error {
+// export returns a function that writes the current state with all its records.
+func (h *queryHandler) export(ctx context.Context) func(io.Writer) error {
 	ctx, end := context.WithCancel(ctx)
 	h.collector.keepPages(ctx)
 	source := newPageSource(h.pager)
 	cache := pages.NewCache(exportCache, func(name string) ([]byte, error) { return source.get(ctx, name) })
-	copied := h.state.Export(level, cache)
+	copied := h.state.Export(cache)
 	return func(w io.Writer) error {
 		defer end()
-		err := copied.Write(w)
-		if errors.Is(err, codec.ErrLevel) {
-			return tooOld(level, "back up or copy")
-		}
-		return err
+		return copied.Write(w)
 	}
 }
 
 // startCheck answers with a snapshot that refers to pages, and keeps these pages as long as the answer.
 func (h *queryHandler) startCheck(p pending, id uint64) {
-	// The client reads the pages by itself. Level 8 has changed no item of a block, but a later level may.
-	if p.level < h.state.Level && h.state.Level > codec.Rewrites {
-		p.answer(&protocol.Answer{Error: remote.NewError(tooOld(p.level, "check or salvage"))})
-		return
-	}
 	h.startAnswer(p, id, streamWeight, func(ctx context.Context) func(io.Writer) error {
 		h.collector.keepPages(ctx)
 		h.answers[id].pages = newPageSource(h.pager)
-		return h.state.SnapshotAt(min(p.level, h.state.Level)).Write
+		return h.state.Snapshot().Write
 	})
 }
 
@@ -113,8 +98,6 @@ func (h *queryHandler) startCheck(p pending, id uint64) {
 func (h *queryHandler) sendPage(p pending, q protocol.Query) {
 	var source *pageSource
 	switch long := h.answers[q.ID]; {
-	case h.pager.store == nil:
-		return
 	case long != nil && long.pages != nil:
 		source = long.pages
 		long.ask(partWanted{skip: -1}) // only keeps the answer alive
@@ -130,10 +113,4 @@ func (h *queryHandler) sendPage(p pending, q protocol.Query) {
 			p.answer(&protocol.Answer{Data: data, Forgotten: errors.Is(err, errAnswerLost)})
 		}
 	}()
-}
-
-func tooOld(client codec.Level, task string) error {
-	const format = "is too old to %s this cluster, because newer clients have stored data that level %d lacks; " +
-		"upgrade this command or library"
-	return &broker.ArgumentError{Argument: "client", Reason: fmt.Sprintf(format, task, client)}
 }

@@ -25,7 +25,7 @@ const (
 // keepSecret lets a record enter the history of the topic t.
 func keepSecret(t *testing.T, b *event.Broker) {
 	must(b.Retain("t", event.Retention{Duration: keptFor, MaxBytes: 1 << 20}))
-	_, _ = b.CreateGroup("t", "g") // an olderClient cannot read this answer; the seek shows that the group exists
+	must(b.CreateGroup("t", "g"))
 	must(b.Send(t.Context(), "t", secret, event.SendOptions{Partition: new(0)}))
 	require.True(t, must(b.Seek("t", "g", 0, 1)))
 }
@@ -38,13 +38,11 @@ func (p *process) hasSecret(t *testing.T) bool {
 
 // EX-46.
 func TestQuiet_AReplicaDropsWhatHasExpired(t *testing.T) {
-	for name, level := range map[string]codec.Level{"today's clients": codec.Latest, "an upgrade": codec.Expiry} {
+	for name, level := range map[string]codec.Level{"today's clients": codec.Latest, "an upgrade": codec.OldestClient} {
 		t.Run(name, func(t *testing.T) {
-			defer func() { clientLevel = codec.Latest }()
-			clientLevel = level
 			inWorld(t, func(t *testing.T, w *world) {
 				w.skew.Store(int64(-time.Hour)) // the replicas' clocks do not count
-				w.ahead = level - codec.Latest
+				w.latest = level
 				w.restart(1) // it stops at an entry of a higher level
 				<-w.replicas[1].Load().Ready()
 				b := w.connectAt(level, &fakeTransport{world: w}, 2)

@@ -22,7 +22,7 @@ func (r *Replica) follow(ctx context.Context) error {
 		defer r.mu.Unlock()
 		switch last := r.state.Position; {
 		case e.Position == last+1:
-			return r.apply(ctx, e)
+			return r.apply(e)
 		case e.Position > last:
 			return fmt.Errorf("%w between %d and %d", errGap, last, e.Position)
 		case e.Position == last && !e.Time.Equal(r.state.Time):
@@ -51,16 +51,13 @@ func (r *Replica) decodeEntry(stored Entry) (e protocol.Entry, err error) {
 	default:
 		return e, fmt.Errorf("%w: entry %d: %w", broker.ErrDamaged, e.Position, err)
 	}
-	if (e.BlockSize != 0 || e.Report != nil) && r.pager.store == nil {
-		return e, fmt.Errorf("entry %d: %w", e.Position, errNoPages)
-	}
 	return e, nil
 }
 
 // The caller of these methods holds r.mu.
 
 // apply applies the next entry, and lets each part of the replica react to it.
-func (r *Replica) apply(ctx context.Context, stored Entry) error {
+func (r *Replica) apply(stored Entry) error {
 	e, err := r.decodeEntry(stored)
 	if err != nil {
 		return err
@@ -93,7 +90,9 @@ func (r *Replica) apply(ctx context.Context, stored Entry) error {
 	if answers {
 		delete(r.pendingBatches, e.Serial)
 		r.answerBatch(appended, applied.Answers)
-		r.startSnapshotIfDue(ctx)
+		if r.pager.unstored == nil && r.pager.usage().isCheckpointDue() {
+			r.pager.order()
+		}
 	}
 	r.applied = time.Now()
 	r.setTick(cmp.Or(simulated.TickInterval, tickInterval))

@@ -18,9 +18,6 @@ func (r *Replica) load(ctx context.Context) error {
 	return r.log.Load(ctx, func(from io.Reader) error {
 		var size byteCount
 		loaded, err := state.Read(r.latest, io.TeeReader(from, &size))
-		if err == nil && loaded.Pages != nil && r.pager.store == nil {
-			err = errNoPages
-		}
 		if err != nil {
 			r.options.Logger.Warn("cannot read a snapshot", "error", err)
 			return err
@@ -46,15 +43,12 @@ func (r *Replica) load(ctx context.Context) error {
 	})
 }
 
-// checkDrain asks for a snapshot if that would replace a much larger one. The snapshot follows an entry of this
-// replica, because each needs a position of its own.
+// checkDrain orders a checkpoint if its snapshot would replace a much larger one.
 func (r *Replica) checkDrain() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	isStoring := r.saving || r.pager.unstored != nil
-	if !isStoring && r.role.answered && r.growth.isDrained(r.state, r.options.SnapshotBytes) {
-		r.isDrained = true
-		r.queued.raise()
+	if r.pager.unstored == nil && r.role.answered && r.growth.isDrained(r.state, r.options.SnapshotBytes) {
+		r.pager.order()
 	}
 }
 
@@ -73,44 +67,4 @@ func (r *Replica) setState(s *state.State) {
 func (r *Replica) dropState() {
 	r.setState(state.New())
 	r.turnUnhealthy()
-}
-
-// startSnapshotIfDue follows an entry of this replica. It orders a checkpoint, or saves a whole snapshot.
-func (r *Replica) startSnapshotIfDue(ctx context.Context) {
-	isDrained := r.isDrained
-	r.isDrained = false
-	if r.pager.usesPages() {
-		if r.pager.unstored == nil && (isDrained || r.pager.usage().isCheckpointDue()) {
-			r.pager.order()
-		}
-		return
-	}
-	hasGrown := r.growth.entryBytes >= max(r.options.SnapshotBytes, r.growth.snapshotSize)
-	if !r.saving && (isDrained || hasGrown) {
-		r.save(ctx)
-	}
-}
-
-// save copies the state and stores it in the background. If that fails, the log only stays longer
-// until the next snapshot.
-func (r *Replica) save(ctx context.Context) {
-	position := r.state.Position
-	copied := r.state.Snapshot()
-	records := r.state.Records()
-	r.saving = true
-	r.growth.entryBytes = 0
-	r.tasks.Go(func() {
-		var size byteCount
-		err := r.log.Save(ctx, position, func(w io.Writer) error { return copied.Write(io.MultiWriter(w, &size)) })
-		if err != nil && ctx.Err() == nil {
-			r.options.Logger.Warn("cannot save a snapshot", "position", position, "error", err)
-		}
-		r.mu.Lock()
-		defer r.mu.Unlock()
-		r.saving = false
-		if err == nil {
-			r.growth.snapshotSize = int(size)
-		}
-		r.growth.addSnapshot(r.growth.snapshotSize, records)
-	})
 }

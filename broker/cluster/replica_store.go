@@ -47,7 +47,7 @@ func (r *Replica) storeCheckpoints(ctx context.Context) {
 
 // storeCheckpoint reads the index, and stores the state's last checkpoint if that is due.
 func (r *Replica) storeCheckpoint(ctx context.Context, s *state.State) error {
-	index, err := r.pager.store.Snapshots(ctx)
+	index, err := r.log.Snapshots(ctx)
 	if err != nil {
 		return err
 	}

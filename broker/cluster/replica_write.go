@@ -7,7 +7,6 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
-	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
 
 // maxRefusals is the number of entries in a row that full servers refuse before the replica turns unhealthy.
@@ -53,7 +52,7 @@ func (r *Replica) write(ctx context.Context) {
 func (r *Replica) waitForWork(ctx context.Context) bool {
 	for ticked := false; ctx.Err() == nil; {
 		r.mu.Lock()
-		hasOrder := r.pager.isOrdered || r.isDrained || r.space.nextChange != nil
+		hasOrder := r.pager.isOrdered || r.space.nextChange != nil
 		mustAdvanceTime := ticked && r.state.Clients() > 0
 		due := len(r.queue) > 0 || hasOrder || mustAdvanceTime || !r.Healthy()
 		r.mu.Unlock()
@@ -89,33 +88,31 @@ func (r *Replica) nextBatch(serial uint64) (data []byte, applied <-chan struct{}
 	if r.state.Position < r.missing.position { // another replica could take requests for answered ones
 		return protocol.EncodeProbe(b), appended.applied
 	}
+	level := r.ownLevel()
 	if holds := r.space.mustHoldMoves(); (holds || r.space.nextChange != nil) && r.Healthy() {
 		b.Space = r.space.nextChange
 		b.HoldsMoves = holds
-		return protocol.Encode(codec.Pages, b), appended.applied
+		return protocol.Encode(level, b), appended.applied
 	}
-	if r.pager.isOrdered && r.Healthy() { // in an entry of its own, because the requests may have a lower level
+	if r.pager.isOrdered && r.Healthy() {
 		b.BlockSize, b.Rewrite = r.pager.takeOrder(r.space.roomForCopies())
-		if b.Rewrite.Pages != nil { // only if the state has that level already
-			return protocol.Encode(codec.Rewrites, b), appended.applied
-		}
-		return protocol.Encode(codec.Pages, b), appended.applied
+		return protocol.Encode(level, b), appended.applied
 	}
 	size := overhead
-	level := codec.First
 	left := r.queue[:0]
 	if len(r.queue) > 0 {
 		level = r.queue[0].level
 	}
 	for _, p := range r.queue {
 		logged := p.request
-		if p.level == level {
+		hasLevel := p.level == level // an entry has one encoding
+		if hasLevel {
 			if r.space.refusesSends() {
 				logged = r.state.WithoutSends(level, logged)
 			}
 			size += overhead + len(logged.Data)
 		}
-		if p.level == level && size <= MaxMessage {
+		if hasLevel && size <= MaxMessage {
 			b.Requests = append(b.Requests, logged)
 			appended.requests = append(appended.requests, p)
 		} else {
@@ -127,12 +124,9 @@ func (r *Replica) nextBatch(serial uint64) (data []byte, applied <-chan struct{}
 	if len(b.Requests) == 0 && !r.Healthy() {
 		return protocol.EncodeProbe(b), appended.applied
 	}
-	r.pager.checkpointImports(&b, level)
+	r.pager.checkpointImports(&b)
 	return protocol.Encode(level, b), appended.applied
 }
-
-// A refuser is a [Log] that signals when its servers have refused an entry because they are full.
-type refuser interface{ Refusals() <-chan struct{} }
 
 // isRefused waits for an appended entry, and reports whether full servers have refused it. If so, it calls
 // handleRefusal. Without a sign of a refusal, it gives up after attemptTime.
@@ -144,7 +138,7 @@ func (r *Replica) isRefused(ctx context.Context, applied <-chan struct{}) bool {
 			return false
 		case <-ctx.Done():
 			return false
-		case <-r.refusals: // it may concern an earlier entry, or another stream with the same subjects
+		case <-r.log.Refusals(): // it may concern an earlier entry, or another stream with the same subjects
 			wasSignaled = true
 		case <-time.After(limit):
 			if wasSignaled {
@@ -157,12 +151,12 @@ func (r *Replica) isRefused(ctx context.Context, applied <-chan struct{}) bool {
 }
 
 // requeue queues the requests of a refused batch again, so that their clients need not notice the loss. It returns
-// false if the batch has come after all, or if the replica has no reserve.
+// false if the batch has come after all.
 func (r *Replica) requeue(serial uint64) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	refused := r.pendingBatches[serial]
-	if refused == nil || !r.pager.usesPages() {
+	if refused == nil {
 		return false
 	}
 	delete(r.pendingBatches, serial)

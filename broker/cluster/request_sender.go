@@ -37,14 +37,11 @@ type tooLongError struct{ error }
 
 func (e tooLongError) Unwrap() error { return e.error }
 
-// clientLevel is the level of new connections. Tests replace it.
-var clientLevel = codec.Latest
-
 // A requestSender numbers the requests of a client, and repeats each until it is answered. One goroutine sends; any
 // goroutine may call watch, query and timeoutError.
 type requestSender struct {
 	transport Transport
-	level     codec.Level
+	level     codec.Level // the latest, but a replica's own calls have the level of the log
 	hello     protocol.Hello
 
 	mu        sync.Mutex // guards the rest; the goroutine that sends may read them without it

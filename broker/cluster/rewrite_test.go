@@ -298,11 +298,11 @@ func TestRewrite_ShortBlocksLeaveTheirSharedPages(t *testing.T) {
 	})
 }
 
-// failAtLevel7 leaves one failing record in each of many pages, and no client. It stops early if the servers are full.
-func (q *quota) failAtLevel7(rounds int) (sent int) {
-	clientLevel = codec.Rewrites - 1 // its calls have the same fields
+// leaveSparsePages leaves one failing record in each of many pages, and no client. It stops early if the servers are
+// full.
+func (q *quota) leaveSparsePages(rounds int) (sent int) {
+	q.lacksRewrites.Store(true)
 	b := q.newBacklogger(1<<30, 1000)
-	clientLevel = codec.Latest
 	for range rounds {
 		for end := b.sent + 400; b.sent < end; {
 			if b.trySend() != nil {
@@ -318,27 +318,18 @@ func (q *quota) failAtLevel7(rounds int) (sent int) {
 	return b.sent
 }
 
-// upgrade connects a client of the latest level, which makes no call.
+// upgrade lets checkpoints rewrite sparse pages, and connects a client that makes no call.
 func (q *quota) upgrade(sent int) *backlogger {
+	q.lacksRewrites.Store(false)
 	b := must(ConnectExisting(q.t.Context(), &fakeTransport{world: q.world}, Options{Lease: time.Hour}))
 	q.t.Cleanup(func() { _ = b.Close() })
 	return &backlogger{b, q, 1000, func(int) event.SendOptions { return event.SendOptions{} }, sent}
 }
 
-func (q *quota) highestLevel() (level codec.Level) {
-	q.mu.Lock()
-	defer q.mu.Unlock()
-	for _, e := range q.entries {
-		level = max(level, codec.Level(e.Data[0]))
-	}
-	return level
-}
-
 func TestRewrite_AnUpgradeShrinksAnIdleBrokerInShortSteps(t *testing.T) {
 	inSmallQuota(t, 1<<30, func(t *testing.T, q *quota) {
-		sent := q.failAtLevel7(6)
-		require.Greater(t, q.blockBytes(), int64(1_900_000))
-		require.Less(t, q.highestLevel(), codec.Rewrites, "the old version can still return")
+		sent := q.leaveSparsePages(6)
+		require.Greater(t, q.blockBytes(), int64(1_800_000))
 
 		q.wrapLog = nil // a quota also fetches each page that it stores
 		q.restartAll()
@@ -362,7 +353,7 @@ func TestRewrite_AnUpgradeShrinksAnIdleBrokerInShortSteps(t *testing.T) {
 func TestRewrite_FreesFullServers(t *testing.T) {
 	for limit := int64(900_000); limit < 2_500_000; limit += limit / 2 {
 		inSmallQuota(t, limit, func(t *testing.T, q *quota) {
-			b := q.upgrade(q.failAtLevel7(8))
+			b := q.upgrade(q.leaveSparsePages(8))
 			require.Positive(t, q.refused.Load())
 			for began := time.Now(); b.trySend() != nil; time.Sleep(time.Second) {
 				require.Less(t, time.Since(began), 5*time.Minute, "sends do not work again")
@@ -390,7 +381,7 @@ func (q *quota) rewrites() (ordered []remote.Rewrite) {
 // Checkpoints that cannot be stored follow each other, and each has the pages of the earlier ones.
 func TestRewrite_AddsLittleToACheckpointThatDoesNotFit(t *testing.T) {
 	inSmallQuota(t, 1<<30, func(t *testing.T, q *quota) {
-		sent := q.failAtLevel7(6)
+		sent := q.leaveSparsePages(6)
 		reserve := q.pageBytes(reservePrefix)
 		for _, name := range must(q.pages.ListPages(t.Context())) {
 			if strings.HasPrefix(name, reservePrefix) {
@@ -415,7 +406,7 @@ func TestRewrite_AddsLittleToACheckpointThatDoesNotFit(t *testing.T) {
 
 func TestRewrite_PassesLostPages(t *testing.T) {
 	inSmallQuota(t, 1<<30, func(t *testing.T, q *quota) {
-		sent := q.failAtLevel7(6)
+		sent := q.leaveSparsePages(6)
 		before := q.blockBytes()
 		for id := range q.pages.all() {
 			if id.Number%4 == 0 {

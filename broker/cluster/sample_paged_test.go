@@ -174,7 +174,7 @@ func heldMoves(t *testing.T, q *quota) {
 	}
 	time.Sleep(time.Minute)
 	// A replica does this only for faster workers.
-	q.store(Entry{Data: protocol.Encode(codec.Pages, protocol.Batch{HoldsMoves: true})})
+	q.store(Entry{Data: protocol.Encode(codec.OldestClient, protocol.Batch{HoldsMoves: true})})
 	require.Empty(t, must(nextOf(b.Broker, 3)))
 	for began := time.Now(); b.acked < b.sent; time.Sleep(300 * time.Millisecond) {
 		require.Less(t, time.Since(began), time.Hour)

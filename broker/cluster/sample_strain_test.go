@@ -167,7 +167,7 @@ func (q *quota) rewriteAll(topic string, limits ...int64) {
 	}
 	require.NotEmpty(q.t, b.Rewrite.Pages, topic)
 	for _, b.Rewrite.MaxBytes = range limits {
-		q.store(Entry{Data: protocol.Encode(codec.Rewrites, b)})
+		q.store(Entry{Data: protocol.Encode(codec.OldestClient, b)})
 		time.Sleep(time.Second)
 	}
 }

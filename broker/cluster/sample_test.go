@@ -11,13 +11,14 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/stretchr/testify/require"
+
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/state"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/event/private"
 	"github.com/eventbroker/eventbroker/broker/internal/codec/codectest"
-	"github.com/stretchr/testify/require"
 )
 
 const sampleName = "log.json.gz"
@@ -85,7 +86,7 @@ func record(t *testing.T, scenes ...func(*testing.T, *world)) (entries []Entry) 
 		last++
 		return last
 	}
-	inPlainWorld(t, func(t *testing.T, w *world) {
+	inYoungWorld(t, func(t *testing.T, w *world) {
 		for i, scene := range scenes {
 			if i > 0 {
 				require.NoError(t, Reset(t.Context(), &fakeTransport{world: w}))

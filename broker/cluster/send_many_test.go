@@ -7,12 +7,13 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/state"
 	"github.com/eventbroker/eventbroker/broker/event"
-	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
 )
 
 func (w *world) entryCount() int {
@@ -29,7 +30,7 @@ func startBatch(b *event.Broker) *event.Sender {
 }
 
 func TestSendMany_IsOneEntryUnlessItIsLarge(t *testing.T) {
-	inPlainWorld(t, func(t *testing.T, w *world) {
+	inYoungWorld(t, func(t *testing.T, w *world) {
 		b := must(Connect(t.Context(), &fakeTransport{world: w}, 1000, Options{}))
 		defer func() { _ = b.Close() }()
 		must(b.Create("t", 8))

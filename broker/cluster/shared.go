@@ -6,10 +6,12 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/state"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
 
 // A shared has what all parts of a replica use. Its mu also guards the fields of these parts.
 type shared struct {
+	log     Log
 	options ReplicaOptions
 	faults  throttledLog
 	healthy atomic.Bool
@@ -43,6 +45,10 @@ func (s *shared) position() uint64 {
 // now returns the log's current time, as long as the replica is healthy. It is early by the time that the last entry
 // took to arrive. The local clock only measures, because it may differ from the log's clock.
 func (s *shared) now() time.Time { return s.state.Time.Add(time.Since(s.applied)) }
+
+// ownLevel returns the level of the entries and calls that a replica makes without a client. It is the level of the log,
+// because a higher one would stop the replicas of the last release. But no replica writes below [codec.OldestClient].
+func (s *shared) ownLevel() codec.Level { return max(s.state.Level, codec.OldestClient) }
 
 func (s *shared) setTick(afterLastEntry time.Duration) {
 	s.tickAfter = afterLastEntry

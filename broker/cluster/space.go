@@ -101,7 +101,7 @@ func (m *spaceManager) keepReserve(ctx context.Context) error {
 	}
 	m.wasRefused = false
 	m.mustList = false
-	keeps := m.role.ownsReserve && m.pager.usesPages() && m.healthy.Load() && m.nextChange == nil
+	keeps := m.role.ownsReserve && m.healthy.Load() && m.nextChange == nil
 	m.orderFreeingCheckpoint()
 	fullAt := m.state.FullAt
 	if fullAt == 0 {
@@ -192,8 +192,7 @@ func (m *spaceManager) makeSpaceFor(
 	}
 	kept := v.size.Load()
 	lacking, err := m.findSpace(ctx, needed)
-	late, ok := v.store.(interface{ CountsLate() bool })
-	isUncounted := ok && late.CountsLate() && time.Since(v.grownAt) < usageDelay
+	isUncounted := m.log.CountsLate() && time.Since(v.grownAt) < usageDelay
 	if hasFitted := err == nil && lacking == 0; hasFitted && isUncounted && isAmongFirstTwo {
 		defer sleep(ctx, usageDelay) // until the servers have also counted the deleted pages
 		if v.isOverdrawn(ctx) {      // a snapshot beyond the quota would stop all calls for good
@@ -247,7 +246,7 @@ func spaceOf(pinned map[pages.ID][]byte) (size int64) {
 func (m *spaceManager) refusesSends() bool { return m.state.FullAt != 0 || m.nextChange != nil }
 
 func (m *spaceManager) refuseSends() {
-	if m.pager.usesPages() && !m.refusesSends() {
+	if !m.refusesSends() {
 		m.nextChange = &protocol.SpaceChange{IsFull: true}
 		m.queued.raise()
 	}

@@ -315,7 +315,7 @@ type cuttingTransport struct {
 func (c *cuttingTransport) Request(ctx context.Context, data []byte) ([]byte, error) {
 	if c.chosenRequests.Swap(c.chosenRequests.Load()/2)%2 == 1 {
 		var q protocol.Request
-		level := must(protocol.Decode(clientLevel, data, &q))
+		level := must(protocol.Decode(codec.Latest, data, &q))
 		r := c.replicas[0].Load()
 		r.mu.Lock()
 		q = r.state.WithoutSends(level, q)
@@ -476,20 +476,29 @@ func TestSpace_HistoriesGiveWay(t *testing.T) {
 	})
 }
 
-func TestSpace_AConversionThatDoesNotFit(t *testing.T) {
+// The first checkpoint has all records, like that of a cluster whose snapshots had no pages.
+func TestSpace_AFirstCheckpointThatDoesNotFit(t *testing.T) {
 	inQuota(t, 1<<30, func(t *testing.T, q *quota) {
-		old := q.connectAt(codec.Pages-1, &fakeTransport{world: q.world}, 1000)
-		must(old.Create("t", 1))
-		b := &workload{Broker: old, t: t, size: 1000}
+		usual := q.snapshotBytes
+		q.snapshotBytes = rareCheckpoints
+		q.restartAll()
+		b := &workload{Broker: q.connectRoomy(), t: t, size: 1000}
+		must(b.Create("t", 1))
 		for range 600 {
 			b.send()
 		}
+		for i := range q.replicas {
+			q.replicas[i].Load().kill()
+		}
+		for _, name := range must(q.pages.ListPages(t.Context())) { // the reserve
+			require.NoError(t, q.pages.DeletePage(t.Context(), name))
+		}
 		q.limit.Store(q.used() + 300_000)
-		b.Broker = must(ConnectExisting(t.Context(), &fakeTransport{world: q.world}, Options{}))
-		defer func() { _ = b.Close() }()
+		q.snapshotBytes = usual
+		q.restartAll()
 		must(b.Join("t", "g", "m"))
 		time.Sleep(time.Minute)
-		require.ErrorIs(t, errorOf(old.Publish("t", 0, "x")), broker.ErrFull)
+		require.ErrorIs(t, errorOf(b.Publish("t", 0, "x")), broker.ErrDiskFull)
 		assert.Empty(t, q.pages.all())
 		assert.Contains(t, q.logged.String(), "no room for a snapshot")
 		b.cycle()
@@ -524,21 +533,6 @@ func TestSpace_AnUploadThatDoesNotFit(t *testing.T) {
 		}), broker.ErrDiskFull)
 		q.requireEmpty()
 		q.newWorkload().awaitSpace()
-	})
-}
-
-func TestSpace_AnOldClientBacksUpDuringARefusedSend(t *testing.T) {
-	inQuota(t, 500_000, func(t *testing.T, q *quota) {
-		b := &workload{Broker: q.connectRoomy(), t: t, size: 1000} // a member would need the latest level
-		must(b.Create("t", 1))
-		b.fill()
-		h := protocol.Hello{System: "event", Lease: defaultLease, Existing: true}
-		sender := &requestSender{transport: &fakeTransport{world: q.world}, level: codec.Latest, hello: h}
-		require.NoError(t, sender.open(t.Context()))
-		calls := codec.Latest.Append(nil, [][]byte{codec.Latest.Append(nil, "publish")})
-		must(sender.repeat(t.Context(), sender.next(protocol.PartRequest, calls), false))
-		old := &requestSender{transport: sender.transport, level: codec.Pages - 1}
-		require.NoError(t, old.query(t.Context(), protocol.Query{}, time.Minute, io.Discard))
 	})
 }
 

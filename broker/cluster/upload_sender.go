@@ -6,7 +6,6 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/internal/archive"
-	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/ctxerr"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
@@ -27,7 +26,7 @@ type uploadSender struct {
 // newUploadSender returns nil if the archive must be sent whole.
 func newUploadSender(to *partSender, a *archive.Archive) (*uploadSender, error) {
 	source, ok := a.Snapshots[archive.Event].(remote.Uploadable)
-	if !ok || to.sender.level < codec.Pages {
+	if !ok {
 		return nil, nil //nolint:nilnil // see above
 	}
 	var answer bytes.Buffer

@@ -55,9 +55,7 @@ func (w *world) longArchive() *archive.Archive {
 func (w *world) requireEmpty() {
 	time.Sleep(2 * copyLease)
 	require.Empty(w.t, w.export().Names())
-	if w.pages != nil {
-		require.Zero(w.t, w.pages.size())
-	}
+	require.Zero(w.t, w.pages.size())
 }
 
 // held returns the most bytes of snapshot and pinned pages that a replica has.
@@ -102,9 +100,8 @@ func TestUpload_HoldsFewBlocksAndReadsNone(t *testing.T) {
 	})
 }
 
-// Without pages, the same call must send an archive.
 func TestImport_CarriesEveryListInEachForm(t *testing.T) {
-	test := func(t *testing.T, w *world) {
+	inWorld(t, func(t *testing.T, w *world) {
 		b := w.connectRoomy()
 		fillEveryList(t, b)
 		require.NoError(t, b.Close())
@@ -117,22 +114,6 @@ func TestImport_CarriesEveryListInEachForm(t *testing.T) {
 			w.restartAll()
 			assert.Equal(t, wanted, snapshotsOf(w.export()))
 		}
-	}
-	inWorld(t, test)
-	inPlainWorld(t, test)
-}
-
-func TestImport_OfAnOldClientMovesIntoPages(t *testing.T) {
-	inWorld(t, func(t *testing.T, w *world) {
-		a := w.emptied()
-		w.requireEmpty()
-		clientLevel = codec.Pages - 1
-		err := w.importArchive(uploadOf(a), unmetered)
-		clientLevel = codec.Latest
-		require.NoError(t, err)
-		time.Sleep(time.Second)
-		assert.Less(t, w.held(), 2000)
-		assert.Equal(t, snapshotsOf(a), snapshotsOf(w.export()))
 	})
 }
 

@@ -67,7 +67,6 @@ func TestReplacedStreams_RefuseEachChange(t *testing.T) {
 	o := newTakeover(t)
 	ctx := t.Context()
 	o.replace()
-	assert.ErrorIs(t, o.frozen.Save(ctx, 8, text("old")), errNotOwnLog)
 	assert.ErrorIs(t, o.frozen.SaveAfter(ctx, pages.Snapshot{}, pages.Snapshot{Through: 8, Sum: 1}, text("old")),
 		errNotOwnLog)
 	assert.ErrorIs(t, o.frozen.PutPage(ctx, "1-a", []byte("old")), errNotOwnLog)
@@ -82,7 +81,7 @@ func TestReplacedStreams_RefuseEachChange(t *testing.T) {
 
 func TestReplacedStreams_DuringASave(t *testing.T) {
 	o := newTakeover(t)
-	require.ErrorIs(t, o.frozen.Save(t.Context(), 8, func(w io.Writer) error {
+	require.ErrorIs(t, o.frozen.saveNext(t.Context(), 8, func(w io.Writer) error {
 		o.replace()
 		return text("old")(w)
 	}), errNotOwnLog)
@@ -116,7 +115,7 @@ func TestReplacedStreams_AfterASave(t *testing.T) {
 		save(t, o.frozen, through+3, "old")
 	}
 	o.frozen.js = freezer{o.frozen.js, func() { o.replace("a", "b") }, func() {}}
-	require.ErrorIs(t, o.frozen.Save(t.Context(), 8, text("old")), errNotOwnLog)
+	require.ErrorIs(t, o.frozen.saveNext(t.Context(), 8, text("old")), errNotOwnLog)
 	o.requireUnchanged()
 }
 

@@ -22,7 +22,7 @@ import (
 )
 
 const (
-	// pageServerQuestion has no valid level, so replicas before 0.5.0 answer that it is malformed.
+	// pageServerQuestion has no valid level, so it differs from every request.
 	pageServerQuestion = "\x00page server"
 	// pageServerAnswer precedes the name. It begins with a level, as isAnswer demands.
 	pageServerAnswer = "\x01page server "
@@ -49,8 +49,8 @@ func (r *Replica) tellPageServer(question *nats.Msg) {
 	r.reply(question, []byte(answer))
 }
 
-// CheckStart reads what a new replica would start from: the newest snapshot, and the entries through end. A fault
-// counts only if it comes twice, because a saver may drop both meanwhile, and a server that stops hides messages.
+// CheckStart counts a fault only if it comes twice, because a saver may drop the snapshot and the entries meanwhile,
+// and a server that stops hides messages.
 func (l *streamLog) CheckStart(ctx context.Context, end uint64) (err error) {
 	const attempts = 200 // enough for an election, and for consumers that NATS places elsewhere
 	// Tail keeps state in its log, so the check needs a log of its own.

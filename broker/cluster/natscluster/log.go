@@ -69,7 +69,6 @@ func (l *streamLog) Append(data []byte) error {
 	return nil // Tail reports an outage
 }
 
-// Refusals signals that the servers have refused an entry because they are full.
 func (l *streamLog) Refusals() <-chan struct{} { return l.full }
 
 // Tail creates a consumer for each call, which the server deletes when its subscription has ended.

@@ -15,6 +15,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster"
+	"github.com/eventbroker/eventbroker/broker/internal/pages"
 )
 
 var errEnough = errors.New("enough")
@@ -59,8 +60,17 @@ func text(content string) func(io.Writer) error {
 	}
 }
 
+// saveNext saves a snapshot after the newest one.
+func (l *streamLog) saveNext(ctx context.Context, through uint64, write func(io.Writer) error) error {
+	index, err := l.Snapshots(ctx)
+	if err != nil {
+		return err
+	}
+	return l.SaveAfter(ctx, index.Newest, pages.Snapshot{Through: through, Sum: 1}, write)
+}
+
 func save(t *testing.T, l *streamLog, through uint64, content string) {
-	require.NoError(t, l.Save(t.Context(), through, text(content)))
+	require.NoError(t, l.saveNext(t.Context(), through, text(content)))
 }
 
 // saved returns all snapshots, the newest first.
@@ -144,7 +154,7 @@ func TestSave_KeepsTwoGenerations(t *testing.T) {
 func TestSave_IsOvertaken(t *testing.T) {
 	l := testLog(t, servers(t, 1, "").URL())
 	half := text(strings.Repeat("x", 2*chunkSize))
-	require.NoError(t, l.Save(t.Context(), 9, func(w io.Writer) error {
+	require.NoError(t, l.saveNext(t.Context(), 9, func(w io.Writer) error {
 		require.NoError(t, half(w))
 		save(t, l, 1, "a")
 		save(t, l, 2, "b")
@@ -175,8 +185,8 @@ func TestSave_DoubtsTheReceiptsOfOtherStreams(t *testing.T) {
 	save(t, l, 1, "a")
 	l.js = outrun{l.js}
 	chunk := strings.Repeat("x", chunkSize)
-	require.ErrorContains(t, l.Save(t.Context(), 2, text(chunk+"lost"+chunk)), "2 of 3 chunks")
-	require.Error(t, l.Save(t.Context(), 3, text("c")))
+	require.ErrorContains(t, l.saveNext(t.Context(), 2, text(chunk+"lost"+chunk)), "2 of 3 chunks")
+	require.Error(t, l.saveNext(t.Context(), 3, text("c")))
 	assert.Equal(t, []string{"c", "a"}, saved(t, l))
 }
 
@@ -184,7 +194,7 @@ func TestSave_CleansUpAfterAKilledSaver(t *testing.T) {
 	l := testLog(t, servers(t, 1, "").URL())
 	save(t, l, 1, "a")
 	ctx, kill := context.WithCancel(t.Context())
-	require.Error(t, l.Save(ctx, 2, func(w io.Writer) error {
+	require.Error(t, l.saveNext(ctx, 2, func(w io.Writer) error {
 		defer kill()
 		return text(strings.Repeat("x", 2*chunkSize))(w)
 	}))
@@ -192,6 +202,8 @@ func TestSave_CleansUpAfterAKilledSaver(t *testing.T) {
 	assert.Greater(t, stateOf(t, l.snapshots).Bytes, uint64(chunkSize))
 	save(t, l, 3, "b")
 	save(t, l, 4, "c")
+	_, err := l.ListPages(t.Context())
+	require.NoError(t, err)
 	assert.Less(t, stateOf(t, l.snapshots).Bytes, uint64(chunkSize))
 }
 
@@ -221,7 +233,7 @@ func TestSaveAndLoad_EndIfTheServerDies(t *testing.T) {
 	save(t, l, 1, "a")
 	save(t, l, 2, "b")
 	require.Len(t, saved(t, l), 2)
-	assert.Error(t, l.Save(ctx, 3, func(w io.Writer) error {
+	assert.Error(t, l.saveNext(ctx, 3, func(w io.Writer) error {
 		killed := make(chan error)
 		newest := true
 		go func() {

@@ -51,7 +51,7 @@ func TestIndex_UnreadableIsNotAbsent(t *testing.T) {
 			_, err := l.Snapshots(t.Context())
 			requireUnreadable(t, err)
 			requireUnreadable(t, l.Load(t.Context(), readAll))
-			requireUnreadable(t, l.Save(t.Context(), 78, text("c")))
+			requireUnreadable(t, l.saveNext(t.Context(), 78, text("c")))
 		})
 	}
 }

@@ -18,8 +18,8 @@ import (
 // ErrMissing means that the store has answered, and lacks the page.
 var ErrMissing = errors.New("the page is missing or damaged")
 
-// A Store is a log of a cluster that can also keep pages. Its methods are called concurrently. If the servers are full,
-// PutPage and SaveAfter fail with broker.ErrDiskFull.
+// A Store is the part of a cluster's log that keeps the pages and the snapshots. Its methods are called concurrently.
+// If the servers are full, PutPage and SaveAfter fail with broker.ErrDiskFull.
 type Store interface {
 	// PutPage stores a page. It may be repeated, and then replaces a damaged copy.
 	PutPage(ctx context.Context, name string, data []byte) error
@@ -31,7 +31,8 @@ type Store interface {
 	ListPages(ctx context.Context) ([]string, error)
 	// Snapshots describes the two snapshots that the log keeps.
 	Snapshots(ctx context.Context) (Index, error)
-	// SaveAfter saves a snapshot like the log's Save, but does nothing unless newest is still the newest snapshot.
+	// SaveAfter saves a snapshot, but does nothing unless newest is still the newest one. The log keeps two snapshots,
+	// and drops the entries that the older one covers. Several replicas may save at once.
 	SaveAfter(ctx context.Context, newest, next Snapshot, write func(io.Writer) error) error
 }
 
@@ -41,7 +42,7 @@ type Index struct{ Newest, Older Snapshot }
 // A Snapshot describes the state at a position of the log.
 type Snapshot struct {
 	Through uint64 // the position
-	Sum     uint64 // of the event broker's state and its pages; 0 if the snapshot itself has all records
+	Sum     uint64 // of the event broker's state and its pages; 0 for a snapshot below level 7, which has all records
 	Bytes   int64  // of the blocks
 }
 

@@ -51,11 +51,6 @@ type Streamed interface {
 	Encode(level codec.Level, w io.Writer) error
 }
 
-// A Lowerer is a result of [Machine.Snapshot] that can drop the counts which a lower level lacks.
-type Lowerer interface {
-	LowerTo(codec.Level)
-}
-
 // A Scanner is the [Machine] of an event broker.
 type Scanner interface {
 	// Scan is [codec.Level.Read] for a snapshot, but it leaves the records, dead letters and ids in the file.

@@ -16,7 +16,7 @@ type Paged interface {
 	// SparsePages returns the pages that a checkpoint with blocks of this size could rewrite, the sparsest first. It
 	// returns nil if they waste little, and below [codec.Rewrites]. It reads no block.
 	SparsePages(level codec.Level, blockSize int64) []SparsePage
-	// State returns the state with the records that are in memory, and changes nothing. See also [Lowerer].
+	// State returns the state with the records that are in memory, and changes nothing.
 	State(level codec.Level) []byte
 	// Resume replaces the state by a result of WriteBlocks or State. An empty state has no topics.
 	Resume(level codec.Level, from BlockReader, state []byte) error
@@ -32,6 +32,9 @@ type Paged interface {
 	// OnlyAdd is for calls whose first results cannot be repeated. Until the next Resume, the state machine accepts all
 	// records, and skips the calls that might now remove the wrong record. It must follow ExpectDamage.
 	OnlyAdd()
+
+	// RaiseLevel gives all later calls the rules of the log's level, if that is [codec.LogRules] or above.
+	RaiseLevel(now time.Time, level codec.Level)
 
 	// HoldMoves lets few records move between lists for a second, like a full disk of a file.
 	HoldMoves(now time.Time)

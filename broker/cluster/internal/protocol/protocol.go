@@ -3,11 +3,13 @@
 // Every request, answer, entry and snapshot begins with its [codec.Level]:
 //
 //   - A client sends requests of its latest level, and gets answers of the same level.
-//   - A replica refuses a request of an unknown level by answering at a lower one.
-//   - An entry has requests of one level. A replica stops at an entry of an unknown level.
+//   - A replica refuses a request of an unknown level by answering at a lower one, and a request below
+//     [codec.OldestClient] with an error.
+//   - An entry has requests of one level. Without requests, it has the level of the log, but at least OldestClient.
+//   - A replica replays the entries of all earlier levels, and stops at an entry of an unknown level.
 //   - A snapshot has the highest level of the entries so far.
 //
-// So a new replica writes only what an old one can read, until the first new client connects.
+// So a new replica writes only what the last release can read, until the first new client connects.
 package protocol
 
 import (

@@ -25,7 +25,7 @@ type Query struct {
 
 	Paged bool   `level:"7"` // asks for a snapshot that refers to pages
 	Page  string `level:"7"` // asks for the page with this name; it has the same ID as the Paged query
-	Disk  bool   `level:"7"` // asks only for a [remote.Disk]; with Paged, replicas after 0.5.0 check their log
+	Disk  bool   `level:"7"` // asks only for a [remote.Disk]; with Paged, for a check of the log
 }
 
 // An Extent has the facts about a broker from which the size of its blocks follows.

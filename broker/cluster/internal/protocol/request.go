@@ -4,7 +4,6 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
-	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -97,12 +96,11 @@ type UploadedBroker struct {
 	State    []byte // the result of [remote.Uploadable.Upload]
 }
 
-// DiskFull returns the error of a refused call. Clients of earlier levels get it as [broker.ErrFull].
-func DiskFull(level codec.Level) *remote.Error {
+// DiskFull returns the error of a refused call.
+func DiskFull() *remote.Error {
 	return &remote.Error{
 		Text: broker.ErrDiskFull.Error() + ": the cluster's servers have no room for more records; " +
 			"work off the backlog, or raise their max_file or max_file_store",
-		Full:     level < codec.Pages,
-		DiskFull: level >= codec.Pages,
+		DiskFull: true,
 	}
 }

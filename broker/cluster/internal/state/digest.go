@@ -9,10 +9,14 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
+// hasDigest reports whether the log has an ID and a running digest. The ID is part of the state, not of the stream, so
+// it survives a backup and needs no permission.
+func (s *State) hasDigest() bool { return s.Level >= codec.Digests }
+
 // extendDigest adds an entry to the digest. The digest covers entries and not results, because
 // versions may differ in the wording of errors.
 func (s *State) extendDigest(e *protocol.Entry) {
-	if s.Level < codec.Digests {
+	if !s.hasDigest() {
 		return
 	}
 	s.Digest = crc64.Update(s.Sum(), crc64.MakeTable(crc64.ISO), e.Data)
@@ -30,7 +34,7 @@ func (s *State) Sum() uint64 {
 
 // forget records that a session has ended without its client knowing.
 func (s *State) forget(id remote.Session) {
-	if s.Level >= codec.Digests {
+	if s.hasDigest() {
 		s.Forgotten = max(s.Forgotten, id)
 	}
 }

@@ -14,9 +14,9 @@ import (
 )
 
 // Export returns a snapshot with all records. It reads the pages while it is written, through a cache of its own.
-func (s *State) Export(client codec.Level, cache *pages.Cache) Snapshot {
-	level := min(s.Level, client)
-	copied := s.snapshotWith(level, func(m remote.Paged) any {
+func (s *State) Export(cache *pages.Cache) Snapshot {
+	level := s.Level
+	copied := s.snapshotWith(func(m remote.Paged) any {
 		reader := s.Reader.Clone(cache)
 		saved := m.State(codec.Latest)
 		return streamedPart(func(w io.Writer) (err error) {
@@ -25,12 +25,6 @@ func (s *State) Export(client codec.Level, cache *pages.Cache) Snapshot {
 		})
 	})
 	copied.Meta.Pages = nil
-	if level < s.Level { // a backup needs no other metadata
-		copied.Meta = Metadata{Time: s.Time, Settings: copied.Meta.Settings, Sessions: copied.Meta.Sessions}
-		for _, c := range copied.Meta.Sessions {
-			*c = Session{ID: c.ID, System: c.System, Lease: c.Lease, Absent: c.Absent}
-		}
-	}
 	return copied
 }
 
@@ -45,7 +39,7 @@ func ToArchive(from io.Reader, to io.Writer) (clients int, err error) {
 	if err != nil {
 		return 0, damaged()
 	}
-	level := codec.Level(first) // at least the level of the session
+	level := codec.Level(first) // the level of the session
 	if err := protocol.CheckLevel(codec.Latest, level); err != nil {
 		return 0, err
 	}

@@ -116,17 +116,13 @@ func (s *State) advance(c *Session, level codec.Level, r *protocol.Request) {
 		c.Parts = nil
 		c.IsCut = false
 	case protocol.ImportRequest:
-		if level >= codec.Archives {
-			err := s.importArchive(level, append(c.Parts, r.Data...))
-			c.Results = level.Append(nil, remote.NewResult(level, true, err))
-			c.Parts = nil
-		}
+		err := s.importArchive(level, append(c.Parts, r.Data...))
+		c.Results = level.Append(nil, remote.NewResult(level, true, err))
+		c.Parts = nil
 	case protocol.BlocksRequest, protocol.LastBlocksRequest, protocol.CommitRequest:
-		if level >= codec.Pages {
-			err := s.applyUpload(c, level, r.Kind, append(c.Parts, r.Data...))
-			c.Results = level.Append(nil, remote.NewResult(level, true, err))
-			c.Parts = nil
-		}
+		err := s.applyUpload(c, level, r.Kind, append(c.Parts, r.Data...))
+		c.Results = level.Append(nil, remote.NewResult(level, true, err))
+		c.Parts = nil
 	case protocol.CloseRequest:
 		s.setPresence(r.Client, remote.Gone)
 	case protocol.ResetRequest:
@@ -160,7 +156,7 @@ func (s *State) call(c *Session, level codec.Level, data []byte) []byte {
 	size := 0
 	for i := 0; i < len(calls) && size < LongResults; i++ {
 		if c.IsCut && string(calls[i]) == RefusedCall {
-			results = append(results, remote.Result{Error: protocol.DiskFull(level)})
+			results = append(results, remote.Result{Error: protocol.DiskFull()})
 			continue
 		}
 		results = append(results, m.Apply(c.ID, s.Time, level, calls[i]))
@@ -174,7 +170,7 @@ func (s *State) checkLeases() {
 	for _, client := range slices.Sorted(maps.Keys(s.Sessions)) {
 		c := s.Sessions[client]
 		// An import ends with its lease, because its parts may be as large as a broker.
-		hasArchive := c.System == "" && len(c.Parts) > 0 && s.Level >= codec.Archives
+		hasArchive := c.System == "" && len(c.Parts) > 0
 		isImport := hasArchive || !c.Upload.isEmpty()
 		if overdue := s.Clock - c.Renewed - c.Lease; overdue > Retention || (overdue > 0 && isImport) {
 			s.forget(c.ID)

@@ -34,15 +34,12 @@ const CRCResidue = 0x2144df1c
 var errBrokenSnapshot = fmt.Errorf("%w: the snapshot is incomplete or has a wrong checksum", broker.ErrDamaged)
 
 // Snapshot returns a copy of the state.
-func (s *State) Snapshot() Snapshot { return s.SnapshotAt(s.Level) }
-
-// SnapshotAt returns a copy of the state without the counts that this level lacks.
-func (s *State) SnapshotAt(level codec.Level) Snapshot {
-	return s.snapshotWith(level, func(m remote.Paged) any { return m.State(level) })
+func (s *State) Snapshot() Snapshot {
+	return s.snapshotWith(func(m remote.Paged) any { return m.State(s.Level) })
 }
 
 // snapshotWith calls pagedPart for the part of a state machine that has pages.
-func (s *State) snapshotWith(level codec.Level, pagedPart func(remote.Paged) any) Snapshot {
+func (s *State) snapshotWith(pagedPart func(remote.Paged) any) Snapshot {
 	meta := s.Metadata
 	meta.Settings = maps.Clone(meta.Settings)
 	meta.Sessions = map[uint64]*Session{}
@@ -54,15 +51,11 @@ func (s *State) snapshotWith(level codec.Level, pagedPart func(remote.Paged) any
 	for _, name := range slices.Sorted(maps.Keys(s.Machines)) {
 		if m, ok := s.Machines[name].(remote.Paged); ok && s.Pages != nil {
 			parts = append(parts, pagedPart(m))
-			continue
+		} else {
+			parts = append(parts, s.Machines[name].Snapshot())
 		}
-		part := s.Machines[name].Snapshot()
-		if whole, ok := part.(remote.Lowerer); ok && level < s.Level {
-			whole.LowerTo(level)
-		}
-		parts = append(parts, part)
 	}
-	return Snapshot{level, meta, parts}
+	return Snapshot{s.Level, meta, parts}
 }
 
 // Write writes the snapshot in its stored form.
@@ -141,11 +134,10 @@ func (s *State) readParts(r *bufio.Reader) (map[string]any, error) {
 	return snapshots, nil
 }
 
-// Records returns about how many records the next snapshot would contain.
+// Records returns about how many records the next snapshot would contain. Those of the event broker go into pages.
 func (s *State) Records() (n int) {
 	for _, m := range s.Machines {
-		_, isPaged := m.(remote.Paged)
-		if counter, ok := m.(remote.Counter); ok && (!isPaged || s.Pages == nil) {
+		if counter, ok := m.(remote.Counter); ok {
 			n += counter.Records()
 		}
 	}

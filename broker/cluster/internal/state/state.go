@@ -98,6 +98,7 @@ func (s *State) Apply(e protocol.Entry) (a Applied, err error) {
 	a.Answers = make([]*protocol.Answer, len(e.Requests))
 	for i := range e.Requests {
 		a.Answers[i] = s.applyRequest(e.Level(), &e.Requests[i])
+		s.raiseBroker()
 	}
 	if s.Clock/LeaseCheck != before/LeaseCheck {
 		s.checkLeases()
@@ -112,6 +113,14 @@ func (s *State) Apply(e protocol.Entry) (a Applied, err error) {
 		a.Checkpoint = s.checkpoint(e.BlockSize, e.Rewrite)
 	}
 	return a, nil
+}
+
+// raiseBroker gives the event broker the rules of the log's level. It follows each request, because the first request
+// of a new level only opens a session, and because an older client may create or import the broker afterwards.
+func (s *State) raiseBroker() {
+	if m := s.Paged(); m != nil {
+		m.RaiseLevel(s.Time, s.Level)
+	}
 }
 
 // setTime sets the log's time. If that time goes back, all waits move with it, so that none gets longer.

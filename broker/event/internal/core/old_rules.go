@@ -15,9 +15,9 @@ import "github.com/eventbroker/eventbroker/broker/internal/codec"
 // hasLevel reports whether the current call has the rules of this level.
 func (r *Replicated) hasLevel(level codec.Level) bool { return r == nil || r.call.Level >= level }
 
-// isFirstOfLevel reports whether the current call raises the level of the rules for all later calls.
-func (r *Replicated) isFirstOfLevel() bool {
-	return r.call.Level > r.level && r.hasLevel(codec.LogRules)
+// IsRaisedBy reports whether a call of this level would raise the level of the rules for all later calls.
+func (r *Replicated) IsRaisedBy(level codec.Level) bool {
+	return level > r.level && level >= codec.LogRules
 }
 
 // raiseLevel gives all later calls the level of the current call, and adds what the state of an old level lacks.

@@ -2,7 +2,6 @@ package core
 
 import (
 	"math"
-	"strconv"
 	"testing"
 	"time"
 
@@ -53,7 +52,7 @@ func TestWithoutLimits_PublishesAllAndRestoresTheLimits(t *testing.T) {
 			r.send(0, "beyond the limit")
 		})
 		assert.NotZero(t, r.sendWith(base.SendOptions{}).Waiting)
-		assert.Equal(t, 5, r.Records())
+		assert.Len(t, r.Snapshot().Topics["t"].Partitions[0].Records, 5)
 	}
 }
 
@@ -80,9 +79,9 @@ func TestUndoneSettlements_OnlyTheWindowMakesDuplicates(t *testing.T) {
 	sendAgain("published")
 	r.expireAt(r.now + 3*time.Minute.Milliseconds())
 	sendAgain("delayed")
-	assert.Equal(t, 2, r.Records())
+	assert.Len(t, r.Snapshot().Topics["t"].Partitions[0].Records, 1)
 	sendAgain("published")
-	assert.Equal(t, 3, r.Records())
+	assert.Len(t, r.Snapshot().Topics["t"].Partitions[0].Records, 2)
 }
 
 // CL-15
@@ -103,14 +102,4 @@ func TestHoldMoves_DelaysAGroupByKey(t *testing.T) {
 	r.HoldMoves(time.UnixMilli(r.now))
 	r.take(m, 1)
 	assert.Equal(t, r.now+noRoomBackoff, r.RecordDue(m))
-}
-
-func TestRecords_CountsWindowsDeadLettersAndIDs(t *testing.T) {
-	r := newReplica(t, 99, 1)
-	m := r.join(1, "g", "m", base.Rules{Order: base.ByKey})
-	for i := range idsForRecord {
-		r.sendWith(base.SendOptions{ID: strconv.Itoa(i)})
-	}
-	r.settle(m, r.take(m, idsForRecord)[0], base.Reject)
-	assert.Equal(t, idsForRecord+1, r.Records())
 }

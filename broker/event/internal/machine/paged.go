@@ -3,6 +3,7 @@ package machine
 import (
 	"bytes"
 	"io"
+	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
@@ -26,9 +27,7 @@ func (m *stateMachine) WriteBlocks(
 }
 
 func (m *stateMachine) State(level codec.Level) []byte {
-	file := m.core.SnapshotFile()
-	file.Image.LowerTo(level)
-	return encodeFile(level, file)
+	return encodeFile(level, m.core.SnapshotFile())
 }
 
 func encodeFile(level codec.Level, file *stored.File) []byte {
@@ -61,8 +60,16 @@ func (*stateMachine) Stream(level codec.Level, from remote.BlockReader, state []
 	if err := codec.Latest.Decode(state, &file); err != nil {
 		return err
 	}
-	file.Image.LowerTo(level)
 	return snapshot.NewStreamed(&file, from).Encode(level, to)
+}
+
+func (m *stateMachine) RaiseLevel(now time.Time, level codec.Level) {
+	if m.core.IsRaisedBy(level) {
+		m.insist(core.Call{Time: now, Level: level}, func(call core.Call) {
+			m.core.Begin(call)
+			m.core.End()
+		})
+	}
 }
 
 func (m *stateMachine) Stored() int64 { return m.core.BlockBytes() }
