@@ -20,7 +20,7 @@ var lossTexts = map[base.Loss]string{
 	base.LostAlone:      "the process had only this record",
 	base.LostWithOthers: "the process had other records, too",
 	base.LostInStop:     "the process was stopping, so no attempt counts",
-	base.KeepsReturning: service.KeepsReturning,
+	base.LostInReturn:   "the process was stopping or has closed the broker" + remote.NoFreeReturn,
 }
 
 // JoinWarning returns the entry for a group that Join has created beside other groups, or nil (SV-30).

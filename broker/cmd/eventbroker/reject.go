@@ -132,8 +132,6 @@ func (t *target) hasOnly(pending []event.PendingRecord) bool {
 		}
 		if p.Record.Attempt > 1 {
 			retrying++
-		} else if p.Member == "" { // it keeps returning, and the group's status does not count such records
-			return false
 		}
 	}
 	return inFlight >= t.groupStatus.InFlight && retrying >= t.groupStatus.Retrying

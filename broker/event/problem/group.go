@@ -74,9 +74,7 @@ func (f *finder) checkPending(t *topic, g *base.GroupStatus, hasSuspects bool) (
 			return first, err
 		})
 	}
-	found = f.checkReturning(t, g)
-	hasLongestDelivery := func(p base.Problem) bool { return p.Record != nil && p.Record.Since.Equal(g.Since) }
-	if stuck && !slices.ContainsFunc(found, hasLongestDelivery) {
+	if stuck {
 		found = append(found, f.stuck(g, pending, !f.inMemory() && !hasSuspects))
 	}
 	if p, fails := f.failing(t, g, failing); fails {

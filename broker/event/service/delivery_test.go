@@ -81,12 +81,12 @@ func TestSettle_SendsNothingForARecordThatIsMarkedAsSettled(t *testing.T) {
 	})
 }
 
-// CL-18.
+// SV-39.
 func TestFinish_MarksAReleaseAsAReturn(t *testing.T) {
 	withRig(t, Options{Prefetch: 1, NewDelivery: withHandler}, func(t *testing.T, r rig) {
 		d := r.begin()
-		r.m.fails("release", answer(deadLettered)) // only so that an entry shows the reason
-		assert.Equal(t, remote.ReasonReturn, attribute(r.Finish(1, Release, ""), "reason"))
+		r.m.fails("release", answer(deadLettered))
+		assert.Equal(t, remote.ReasonReturn+remote.NoFreeReturn, attribute(r.Finish(1, Release, ""), "reason"))
 		assert.True(t, isCanceled(d))
 	})
 }

@@ -5,8 +5,8 @@ package service
 // letters. So a service tells its group when it is told to stop (CL-12).
 //
 // For example, a process gets SIGTERM, and SIGKILL 30 seconds later, while a handler needs a minute. The service
-// announces its stop at the first signal. After the kill, another process gets the record with the same attempt number,
-// and logs why the record comes again.
+// announces its stop at the first signal. After the kill, another process gets the record, and logs why it comes again.
+// The broker has counted a return, and the first returns of a record cost no attempt (CL-18).
 //
 // Invariants:
 //

@@ -41,11 +41,13 @@ type Member interface {
 	Backlog(ctx context.Context) (Backlog, error)
 	// BackoffAfter returns the back-off that the broker chooses after this failed attempt.
 	BackoffAfter(attempt int, delivery int64) time.Duration
+	// LongestBackoff returns the back-off that the broker chooses after a return that is not free.
+	LongestBackoff(delivery int64) time.Duration
 	// Paused returns for how long a cluster has not worked during a delivery that is in flight.
 	Paused(ctx context.Context, partition int, delivery int64) (time.Duration, error)
 	// Hurry makes all calls wait only briefly for a cluster from now on.
 	Hurry()
-	// Leave removes the member, which gives back its records.
+	// Leave removes the member, which gives back its records. That counts no return.
 	Leave() error
 	// Closed reports whether the broker is closed.
 	Closed() bool
@@ -146,6 +148,7 @@ const (
 	settled      Result = 1
 	noRoom       Result = -1
 	deadLettered Result = 2
+	failedReturn Result = 3 // a release has counted as a failed attempt, and the record is in a back-off
 
 	// The broker does not have these two.
 	unanswered    Result = -2 // a cluster has not answered; it carries out the settlement if it comes back

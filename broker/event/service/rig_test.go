@@ -120,6 +120,7 @@ func (m *scriptMember) Closed() bool                              { return m.cal
 func (m *scriptMember) IsPaused(context.Context) bool             { return m.call("is paused") != nil }
 func (m *scriptMember) SetStopping(context.Context) error         { return m.call("stopping") }
 func (m *scriptMember) Rejected() []int64                         { return read(m, &m.rejected) }
+func (m *scriptMember) LongestBackoff(int64) time.Duration        { return time.Minute }
 func (m *scriptMember) BackoffAfter(int, int64) time.Duration     { return time.Second }
 func (m *scriptMember) JoinWarning(context.Context) *notice.Entry { return m.warning }
 func (m *scriptMember) OtherGroups(context.Context) string        { return "" }

@@ -34,6 +34,13 @@ func (m *slowMember) Settle(_ context.Context, s Settlement) (Result, error) {
 	return 1, nil
 }
 
+func (m *slowMember) NextBatch(
+	ctx context.Context, done []Settlement, _ int, _ bool, _ time.Duration,
+) ([]Result, []Record, error) {
+	result, err := m.Settle(ctx, done[0])
+	return []Result{result}, nil, err
+}
+
 func (m *slowMember) Next(_ context.Context, done, taken *Record, _ time.Duration) error {
 	time.Sleep(time.Second)
 	if done != nil {
@@ -73,7 +80,7 @@ func TestStop_BesideCallsInProgress(t *testing.T) {
 				assert.False(t, counts)
 				assert.True(t, s.Next(1, 1, Forever, Forever).End)
 			},
-			[]string{"leave"},
+			[]string{"settle release", "leave"},
 		},
 		"a stop with a limit waits until a cluster answers": {
 			func(t *testing.T, s *Service, m *slowMember) {

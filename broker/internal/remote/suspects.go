@@ -1,11 +1,5 @@
 package remote
 
-import (
-	"fmt"
-	"strings"
-	"unicode"
-)
-
 // Suspects says how the records that may have crashed a process or ended a worker hold up one group.
 type Suspects struct {
 	Topic, Group string
@@ -15,28 +9,21 @@ type Suspects struct {
 	// record belongs to PrimeGroup of PrimeTopic.
 	Member, PrimeTopic, PrimeGroup string
 
-	Returning      int          `level:"8"` // the group's records that keep returning (CL-18)
-	FirstReturning []RecordName `level:"8"` // the positions of the first ten
-	Address        string       `level:"8"` // of the broker, for their commands; the client sets it
+	// These are always empty. They stay, because clients of level 8 decode them.
+	Returning      int          `level:"8"`
+	FirstReturning []RecordName `level:"8"`
+	Address        string       `level:"8"`
 }
 
-// ReasonReturn is the reason of a release or a leave with which a service or loop gives back the records of its
-// handlers. Prefetched records and the low-level calls lack this reason, so they count no return.
-const ReasonReturn = "its worker has ended"
+// A service or loop marks a release as a return with one of these reasons (SV-39). Prefetched records and the low-level
+// calls have no such reason, so their releases are always free.
+const (
+	ReasonReturn  = "its worker has ended" // logs store it, and clients of level 8 also pass it to a leave
+	ReasonRelease = "its handler has released it"
+)
 
-func needsQuotes(c rune) bool {
-	return !unicode.IsLetter(c) && !unicode.IsDigit(c) && !strings.ContainsRune("./:_-", c)
-}
+// MarksReturn reports whether the reason is one of these.
+func MarksReturn(reason string) bool { return reason == ReasonReturn || reason == ReasonRelease }
 
-// RejectCommand returns the command that makes a dead letter of the record. The address must have no login. If it would
-// need quotes, the command has the word BROKER instead.
-func RejectCommand(address, topic, group string, r RecordName) string {
-	if address == "" || strings.ContainsFunc(address, needsQuotes) {
-		address = "BROKER"
-	}
-	flags := fmt.Sprintf("--partition %d --offset %d", r.Partition, r.Offset)
-	if topic[0] == '-' || group[0] == '-' {
-		return fmt.Sprintf("eventbroker reject %s -- %s %s %s", flags, address, topic, group)
-	}
-	return fmt.Sprintf("eventbroker reject %s %s %s %s", address, topic, group, flags)
-}
+// NoFreeReturn follows the reason of a return that is a failed attempt.
+const NoFreeReturn = ", and the record has used up its three free returns"

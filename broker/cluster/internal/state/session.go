@@ -184,7 +184,7 @@ func (s *State) checkLeases() {
 func (s *State) setPresence(client uint64, p remote.Presence) {
 	c := s.Sessions[client]
 	c.Absent = p != remote.Present
-	if p == remote.Gone {
+	if p == remote.Gone || p == remote.Dismissed {
 		delete(s.Sessions, client)
 	}
 	if m := s.Machines[c.System]; m != nil {
@@ -195,7 +195,7 @@ func (s *State) setPresence(client uint64, p remote.Presence) {
 // EndSessions removes all members from their groups.
 func (s *State) EndSessions() {
 	for _, client := range slices.Sorted(maps.Keys(s.Sessions)) {
-		s.setPresence(client, remote.Gone)
+		s.setPresence(client, remote.Dismissed)
 	}
 }
 

@@ -27,6 +27,9 @@ const (
 	Late         = 0
 	NoRoom       = -1
 	DeadLettered = 2
+
+	// FailedReturn is only for the releases of services and loops: the record had no free return left (SV-39).
+	FailedReturn = 3
 )
 
 // A Settlement ends a delivery, except with [Keep].
@@ -142,7 +145,7 @@ type NextResult struct {
 	Losses []Loss `level:"7"` // by record; empty if all are NotLost
 }
 
-// A Loss says how the last delivery of a record has ended with its process or its worker.
+// A Loss says how the last delivery of a record has ended with its process or its connection.
 type Loss int32
 
 // The losses. Their numbers are stored.
@@ -150,6 +153,7 @@ const (
 	NotLost        Loss = iota
 	LostAlone           // the process had no other record
 	LostWithOthers      // it had other records, too
-	LostInStop          // the record's member was stopping (CL-12)
-	KeepsReturning      // the record has come back without an attempt from three connections in a row (CL-18)
+	LostInStop          // the process was stopping, and the return was free (CL-12)
+	KeepsReturning      // only the rules of level 8 set it, and no worker logs it
+	LostInReturn        // the process was stopping or has closed its connection, and the return was not free (CL-18)
 )

@@ -89,9 +89,9 @@ func (c *Consumer) Join(room int) (base.Joined, error) {
 	return joined, err
 }
 
-// Leave removes the member, and reports whether it existed. The reason is empty, or [remote.ReasonReturn].
-func (c *Consumer) Leave(reason string) (bool, error) {
-	return AskUntil[bool](c.hurried, c.Connection, protocol.Leave, c.named(protocol.Call{Reason: reason}))
+// Leave removes the member, and reports whether it existed.
+func (c *Consumer) Leave() (bool, error) {
+	return AskUntil[bool](c.hurried, c.Connection, protocol.Leave, c.named(protocol.Call{}))
 }
 
 // Poll appends the member's next records to dst, and returns the room that they need.

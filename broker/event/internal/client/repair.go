@@ -41,9 +41,5 @@ func (n *Connection) Suspects() ([]remote.Suspects, error) {
 	if n == nil {
 		return nil, nil
 	}
-	found, err := Ask[[]remote.Suspects](n, protocol.Suspects, protocol.Call{})
-	for i := range found {
-		found[i].Address = n.Address()
-	}
-	return found, err
+	return Ask[[]remote.Suspects](n, protocol.Suspects, protocol.Call{})
 }

@@ -11,18 +11,18 @@ import (
 //
 // A crash counts as a failed attempt of a record, without a back-off, if all of this holds (CL-05; countLoss):
 //
-//  1. The session is lost. A connection that closes counts nothing.
+//  1. The session is lost. A connection that closes makes returns.
 //  2. The session has the record in flight. A record that waits, for example in a back-off, counts nothing.
 //  3. A member with rules has taken the record with Next. Poll counts nothing, and neither does a member that has
 //     joined before level 3; see member.handsOver.
-//  4. The loss is not free. With the progress rules, which begin with level 7, a record's first maxStopLosses losses
-//     during an announced stop are free (CL-12). A service announces no stop by its own code, or after a failure.
+//  4. No member of the process has announced a stop; otherwise each delivery is a return (CL-12; crash_returns.go). A
+//     service announces no stop by its own code, or after a failure.
 //
 // Enough such attempts make the record a suspect, and at last a dead letter. A first crash never makes a dead letter.
 // crash_suspicion.go has the steps, and [Isolation] lets suspects run apart.
 //
-// A crash also counts against a pending record whose overdue handler still runs in the session, unless that member has
-// said that it stops, or the partition is in quarantine (CL-11; countOverdue). That costs no attempt. It is a count of
+// A crash also counts against a pending record whose overdue handler still runs in the session, unless the process has
+// announced a stop, or the partition is in quarantine (CL-11; countOverdue). That costs no attempt. It is a count of
 // its own, which makes a dead letter at maxLosses. Only services and loops with RetryFor report these handlers.
 //
 // A crash is taken back from a record if another record of the same crash is convicted (CL-05; acquitOthers):
@@ -40,7 +40,7 @@ import (
 // For example, a process is killed twice while it handles the records A and B, with MaxAttempts 3. Each has lost two
 // attempts, and is a suspect. A then runs alone, crashes, and becomes a dead letter. B is at its first attempt again.
 
-// Crashes counts the crashes and the returns of records, and takes crashes back. Only a replicated broker has it.
+// Crashes counts the crashes of records, and takes them back. Only a replicated broker has it.
 //
 // Invariants:
 //
@@ -57,11 +57,24 @@ type Crashes struct {
 	explained []int64 // the crashes of the records that the current call has convicted
 }
 
-// SetStopping makes the loss of the member's process free for its records, up to maxStopLosses (CL-12).
+// SetStopping makes the loss of the member's process no crash, for as long as the member is in its group (CL-12).
 func (c *Crashes) SetStopping(m base.Member) {
 	if _, g := c.topics.findCurrent(m); g != nil && g.byName[m.Name] != nil {
 		g.byName[m.Name].Stopping = true
 	}
+}
+
+// isStopping reports whether a member of the process has announced a stop. One member is enough, because a program that
+// stops its services one after another never gets to the second while a handler of the first runs.
+func (c *Crashes) isStopping(own process) bool {
+	for g := range c.topics.allGroups {
+		for _, m := range g.byName {
+			if m.Stopping && c.processes.of(m.session()) == own {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // countLoss counts the loss of the current call's session against the records of one group.
@@ -69,7 +82,7 @@ func (c *Crashes) countLoss(t *topicState, g *group, l loss) {
 	for d := range g.takenBy(c.call.Session) {
 		retries := d.attempt.retries
 		if l.mark(d.holder, retries) == base.LostInStop {
-			continue // setPresenceIn gives the record back
+			continue // returnAll ends the delivery
 		}
 		c.addCrash(retries, l.number) // before a conviction, which must explain this crash, too
 		next := l.count(d)
@@ -81,7 +94,9 @@ func (c *Crashes) countLoss(t *topicState, g *group, l loss) {
 		g.keepReason(t.replicated, retries, reasonLost)
 		d.fail(next)
 	}
-	c.countOverdue(t, g, l)
+	if !l.isInStop {
+		c.countOverdue(t, g, l)
+	}
 }
 
 // rejectLost makes a guilty record a dead letter and convicts it, if the group has room for it. Otherwise the record

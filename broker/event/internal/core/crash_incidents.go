@@ -37,9 +37,9 @@ func appendLast[T any](list []T, value T, limit int) []T {
 	return append(slices.Clip(list[max(len(list)-limit+1, 0):]), value)
 }
 
-// addCrash remembers a lost attempt that counts, and forgets the record's returns.
+// addCrash remembers a lost attempt that counts.
 func (c *Crashes) addCrash(retries *stored.Retries, number int64) {
-	forgetReturns(retries)
+	forgetOldReturns(retries)
 	c.changeIncidents(retries, func(i *stored.Incidents) { i.Crashes = appendLast(i.Crashes, number, maxCrashes) })
 }
 

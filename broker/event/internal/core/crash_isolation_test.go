@@ -597,6 +597,9 @@ func (r *replica) crashAtRandom(random *rand.Rand, restarts bool) (bookings int)
 		case n < 85:
 			r.call(1, func() { _, _ = r.Send("t", "", base.SendOptions{Key: fmt.Sprint(random.IntN(6))}, false) })
 		case n < 95:
+			if n < 89 { // returns make suspects with back-offs
+				r.call(1, func() { r.Crashes.SetStopping(m) })
+			}
 			r.setPresence(r.sessions[m.Name], remote.Absent)
 			r.setPresence(r.sessions[m.Name], remote.Present)
 		default:
@@ -609,4 +612,9 @@ func (r *replica) crashAtRandom(random *rand.Rand, restarts bool) (bookings int)
 		}
 	}
 	return bookings
+}
+
+func (r *replica) named() (found []remote.Suspects) {
+	r.Query(time.UnixMilli(r.now), r.level, func() { found = r.Isolation.Suspects() })
+	return found
 }

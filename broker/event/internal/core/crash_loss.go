@@ -15,6 +15,7 @@ import (
 type loss struct {
 	number   int64 // of the call that first reports a loss of its process; records remember the crash by this number
 	ranAlone bool  // the process had one delivery, and no overdue handler; always false with the old rules
+	isInStop bool  // the process was stopping, so its deliveries are returns; always false before these are counted
 
 	isRepeated bool // another session of the process has already been lost with records
 
@@ -31,30 +32,32 @@ const (
 	maxClearedLosses = 6 // the limit for a record that other attempts keep clearing, and that never crashes alone
 )
 
-// maxStopLosses is how many losses of a record are free because its member was stopping. The record may itself cause
-// the stop, for example through a memory watchdog, and must not hold up its key for ever.
-const maxStopLosses = 250
-
 // describeLoss collects the facts about the loss of the current call's session. It must run before any delivery ends;
 // otherwise the last record would seem to have run alone.
-func (c *Crashes) describeLoss(number int64, hasProgressRules bool) loss {
-	earlier := c.processes[c.call.Session].Crash
-	l := loss{number: cmp.Or(earlier, number), isRepeated: earlier != 0, hasOldRules: !hasProgressRules}
+func (c *Crashes) describeLoss(number int64, hasProgressRules, countsReturns bool) loss {
+	earlier := c.processes[c.call.Session]
+	l := loss{number: cmp.Or(earlier.Crash, number), isRepeated: earlier.Crash != 0, hasOldRules: !hasProgressRules}
 	for g := range c.topics.allGroups {
 		for d := range g.takenBy(c.call.Session) {
 			l.suspectsAll = l.suspectsAll || (l.hasOldRules && d.attemptsAfterLoss() <= 1)
 		}
 	}
 	own := c.processes.of(c.call.Session)
+	l.ranAlone = hasProgressRules && c.hasOneRunning(own) && !l.isRepeated
+	l.isInStop = countsReturns && (earlier.WasStopping || c.isStopping(own))
+	if c.countRunning(c.call.Session) > 0 { // the losses of the other sessions will not find these records
+		c.processes.setCrash(own, l.number, l.isInStop)
+	}
+	return l
+}
+
+// hasOneRunning reports whether the process has exactly one record that may have ended it.
+func (c *Crashes) hasOneRunning(own process) bool {
 	running := 0
 	for _, session := range c.processes.sessions(own) {
 		running += c.countRunning(session)
 	}
-	l.ranAlone = hasProgressRules && running == 1 && !l.isRepeated
-	if c.countRunning(c.call.Session) > 0 { // the losses of the other sessions will not find these records
-		c.processes.setCrash(own, l.number)
-	}
-	return l
+	return running == 1
 }
 
 // countRunning counts the session's records that may have caused a crash.
@@ -69,12 +72,13 @@ func (c *Crashes) countRunning(session remote.Session) (n int) {
 	return n
 }
 
-// mark uses up a free loss if the member stops, and returns the kind of the loss. It stores that kind with the record,
-// so that the next worker can log it (SV-31).
+// mark returns the kind of the loss. It stores that kind with the record, so that the next worker can log it (SV-31).
 func (l loss) mark(m *member, retries *stored.Retries) base.Loss {
 	switch {
 	case l.hasOldRules: // they mark nothing, and no loss is free
-	case m.Stopping && retries.StopLosses < maxStopLosses:
+	case l.isInStop:
+		retries.LastLoss = base.LostInStop
+	case m.Stopping && retries.StopLosses < maxOldStopLosses: // only before returns are counted
 		retries.StopLosses++
 		retries.LastLoss = base.LostInStop
 	case l.ranAlone:

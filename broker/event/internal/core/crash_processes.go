@@ -56,10 +56,10 @@ func (p processTable) sessions(own process) (all []remote.Session) {
 }
 
 // setCrash makes all sessions of the process remember a crash, or forget it if the number is 0.
-func (p processTable) setCrash(own process, number int64) {
+func (p processTable) setCrash(own process, number int64, wasStopping bool) {
 	for session, s := range p {
 		if process(s.Process) == own {
-			p[session] = stored.Session{Process: s.Process, Crash: number}
+			p[session] = stored.Session{Process: s.Process, Crash: number, WasStopping: wasStopping}
 		}
 	}
 }
@@ -70,7 +70,7 @@ func (p processTable) setPresence(session remote.Session, presence remote.Presen
 	case remote.Gone:
 		delete(p, session)
 	case remote.Present:
-		p.setCrash(p.of(session), 0)
+		p.setCrash(p.of(session), 0, false)
 	case remote.Absent: // describeLoss notes the crash
 	}
 }

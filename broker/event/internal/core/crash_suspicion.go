@@ -24,9 +24,9 @@ import (
 // Invariants:
 //
 //   - A record's first loss never makes it a dead letter, even if that was its last attempt.
-//   - Only a loss raises the suspicion. A settlement that ends the delivery clears it, and so does a seek, except for
-//     a redelivery. In a group ordered by key, a quarantine and a displacement clear it, too. The conviction of another
-//     record lowers it.
+//   - Only a loss raises the suspicion, or a repeated return; see suspectReturns. Any other settlement by the worker
+//     clears it, and so does a seek, except for a redelivery. In a group ordered by key, a quarantine and a
+//     displacement clear it, too. The conviction of another record lowers it.
 //   - Every prime suspect also has the mark of a suspect. The state guilty is never stored.
 //
 // The rule RetryFor limits time and not attempts, so a record could crash workers for all that time. Its losses

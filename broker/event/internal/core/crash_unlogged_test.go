@@ -17,53 +17,29 @@ func (r *replica) takeUnlogged(m base.Member, logged int) (list base.Unlogged) {
 	return list
 }
 
-func TestLoss_InAStopCostsOnlyOtherMembersAnAttempt(t *testing.T) {
+func TestLoss_InAStopIsAReturnForTheWholeProcess(t *testing.T) {
 	inCrashScenes(t, func(t *testing.T, s *crashScene) {
 		s.send(0, "long")
 		s.send(1, "long, too")
-		for i := range 2 * maxLosses {
+		for range freeReturns {
 			assert.Equal(t, 1, s.take(s.m, 2)[1].Attempt)
 			s.takeOther()
 			s.call(1, func() {
 				require.NoError(t, s.Crashes.SetOverdue(s.m, []base.Position{{}}))
-				s.Crashes.SetStopping(s.m)
+				s.Crashes.SetStopping(s.n)
 				s.Crashes.SetStopping(base.Member{Topic: "t", Group: "g", Name: "gone"})
 			})
 			s.restart()
 			s.lose()
-			assert.EqualValues(t, i+1, s.failedAttempts("u", "h"))
 		}
-		assert.Zero(t, s.failedAttempts("t", "g"))
+		assert.Zero(t, s.failedAttempts("t", "g")+s.failedAttempts("u", "h"))
+		assert.Empty(t, s.deadLetters(), "the overdue handler has met no crash")
+
+		elsewhere := s.join(2, "other", "elsewhere", *s.m.Rules)
+		s.call(2, func() { s.Crashes.SetStopping(elsewhere) })
 		s.take(s.m, 2)
 		s.lose()
-		assert.EqualValues(t, 2, s.failedAttempts("t", "g"), "the stop has ended with the member")
-	})
-}
-
-func TestLoss_InAStopCountsForTheRestOfTheGroup(t *testing.T) {
-	inCrashScenes(t, func(t *testing.T, s *crashScene) {
-		running := s.join(1, "g", "running", *s.m.Rules)
-		s.send(0, "a")
-		s.take(s.m, 1)
-		s.send(1, "b")
-		s.send(2, "c")
-		lost := s.next(running, 1, base.NextOptions{}, base.Batch{}).Records
-		require.Len(t, lost, 1)
-		s.call(1, func() { s.Crashes.SetStopping(s.m) })
-		s.lose()
-		assert.EqualValues(t, 1, s.failedAttempts("t", "g"))
-	})
-}
-
-func TestLoss_InAStopIsNotFreeForEver(t *testing.T) {
-	inCrashScenes(t, func(t *testing.T, s *crashScene) {
-		s.send(0, "provokes a stop")
-		for range maxStopLosses + maxLosses {
-			s.take(s.m, 1)
-			s.call(1, func() { s.Crashes.SetStopping(s.m) })
-			s.lose()
-		}
-		assert.Len(t, s.deadLetters(), 1)
+		assert.Equal(t, reasonLost, s.retries("g").Reason, "the stop has ended with the member")
 	})
 }
 
@@ -82,7 +58,6 @@ func TestLoss_IsToldWithTheNextDeliveryOnly(t *testing.T) {
 		s.lose()
 		next(base.LostAlone)
 		s.takeOther()
-		s.call(1, func() { s.Crashes.SetStopping(s.n) })
 		s.lose()
 		s.settle(s.m, next(base.LostWithOthers)[0], base.Release)
 		assert.Len(t, next(), 1)

@@ -245,7 +245,7 @@ func (t *topicState) settleByKey(m *member, s *base.Settlement, why cause, now i
 	}
 	w := &g.keys.windows[e.partition]
 	ended := e.attempt()
-	outcome, backoff, result := t.decideOutcome(m, s, why, &ended, now)
+	outcome, backoff, result := t.decideOutcome(m, s, &why, &ended, now)
 	g.countOutcome(outcome, why.reason, now)
 	if outcome == base.Reject {
 		t.addDeadLetter(g, m.name, w.readEntry(e), why.reason, now)
@@ -270,6 +270,10 @@ func (t *topicState) settleByKey(m *member, s *base.Settlement, why cause, now i
 	}
 	if t.clears(why) {
 		e.setSuspicion(cleared)
+	}
+	if why.makesSuspect && !e.Suspect {
+		e.setSuspicion(suspect)
+		t.replicated.Isolation.addSuspect(t, g)
 	}
 	e.Refused = result == base.NoRoom
 	if backoff > 0 {

@@ -166,7 +166,7 @@ func (t *topicState) settleByPartition(m *member, s *base.Settlement, why cause,
 	}
 	isRedelivery := d.redelivering&mask != 0
 	ended := d.attempt(s.Partition)
-	outcome, backoff, result := t.decideOutcome(m, s, why, &ended, now)
+	outcome, backoff, result := t.decideOutcome(m, s, &why, &ended, now)
 	g.countOutcome(outcome, why.reason, now)
 	g.endDeliveries(mask)
 	if outcome == base.Reject { // now, because the next step may delete the record
@@ -182,6 +182,10 @@ func (t *topicState) settleByPartition(m *member, s *base.Settlement, why cause,
 	case outcome == base.Retry:
 		failAttempt(p.failuresOf(isRedelivery))
 		g.keepReason(t.replicated, ended.retries, why.reason)
+		if why.makesSuspect && *d.suspectsOf(isRedelivery)&mask == 0 {
+			d.setSuspicion(s.Partition, isRedelivery, suspect)
+			t.replicated.Isolation.addSuspect(t, g)
+		}
 	case outcome == base.Release: // counts no attempt
 	case isRedelivery:
 		t.settleRedelivery(g, s.Partition)

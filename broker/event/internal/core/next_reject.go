@@ -104,7 +104,7 @@ func (t *topicState) reject(g *group, p *Pending) (bool, error) {
 	record := GroupView{t, g}.Read(p)
 	record.Delivery = t.broker.lastDelivery.Add(1)
 	if p.Member == "" {
-		record.Attempt = max(p.Failures, 1) // a record that keeps returning may have no failure
+		record.Attempt = max(p.Failures, 1) // it may have no failure; see hasOldReturns
 	} else {
 		g.counters.Failed++
 		g.byName[p.Member].markRejected(t.replicated, p.Delivery)

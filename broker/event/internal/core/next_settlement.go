@@ -19,7 +19,9 @@ const (
 type cause struct {
 	reason      string // for the record or its dead letter
 	failedBatch bool   // a batch has failed, so no record is known to be at fault (SV-21)
-	isLost      bool   // the process was lost, so the record stays a suspect if it finds no room
+	isLost      bool   // the process or its connection has ended, so a suspect that comes again stays one
+
+	makesSuspect bool // set by decideReturn
 }
 
 // An attempt is the delivery that a settlement ends.
@@ -39,22 +41,31 @@ func (a *attempt) retryTime(now int64) int64 {
 	return a.retries.Time + max(now-a.since, 0)
 }
 
+// addRetryTime adds an attempt that fails now, and its back-off, to the retry time of its record.
+func (a *attempt) addRetryTime(now, backoff int64) {
+	a.retries.Time = min(a.retryTime(now)+backoff, base.MaxDelay.Milliseconds())
+}
+
 // decideOutcome returns what a settlement does: the outcome, the back-off in milliseconds, and the result (EX-07,
 // EX-19). If the record is retried, it adds to its retry time.
 func (t *topicState) decideOutcome(
-	m *member, s *base.Settlement, why cause, a *attempt, now int64,
+	m *member, s *base.Settlement, why *cause, a *attempt, now int64,
 ) (outcome base.Outcome, backoff int64, result int) {
+	switch {
+	case s.Outcome == base.Ack:
+	case !t.replicated.countsReturns():
+		t.replicated.Crashes.trackOldReturns(s, why, a.retries)
+	case m.isReturn(s, why):
+		return t.decideReturn(m, s, why, a, now)
+	}
 	outcome = s.Outcome
 	backoff = base.Milliseconds(s.Rest)
 	result = base.Settled
-	if outcome != base.Ack && t.replicated != nil {
-		t.replicated.Crashes.trackReturns(s, why, a.retries)
-	}
 	// The limits also apply to a Retry that the handler has asked for; otherwise such a record could come for ever. A
 	// failed batch makes no dead letter, because any of its records may be the cause (SV-21).
 	switch {
 	case m.rules == nil || (outcome != base.Fail && outcome != base.Retry):
-	case (m.isLastAttempt(a.number) || m.isOutOfTime(a.retryTime(now))) && !why.failedBatch:
+	case m.hasNoAttemptLeft(a, now) && !why.failedBatch:
 		outcome = base.Reject
 		backoff = 0
 		result = base.DeadLettered
@@ -74,7 +85,7 @@ func (t *topicState) decideOutcome(
 		if why.failedBatch && t.replicated.hasProgressRules() && m.group.hasDueRetry(now) {
 			backoff = 0 // the record is probably healthy, so it must not queue behind the retries of others (SV-27)
 		}
-		a.retries.Time = min(a.retryTime(now)+backoff, base.MaxDelay.Milliseconds())
+		a.addRetryTime(now, backoff)
 	}
 	isFailedRetry := a.number > 1 && (outcome == base.Retry || outcome == base.Reject)
 	if isFailedRetry && t.replicated.hasProgressRules() {
@@ -98,6 +109,11 @@ func (t *topicState) clears(why cause) bool { return !why.isLost && t.replicated
 // retriesByTime reports whether the member has the rule RetryFor.
 func (m *member) retriesByTime() bool { return m.rules != nil && m.rules.RetryFor != 0 }
 
+// hasNoAttemptLeft reports whether the member's rules allow no further attempt if this one fails now.
+func (m *member) hasNoAttemptLeft(a *attempt, now int64) bool {
+	return m.isLastAttempt(a.number) || m.isOutOfTime(a.retryTime(now))
+}
+
 // isOutOfTime reports whether the member's rules allow no attempt after this retry time.
 func (m *member) isOutOfTime(retryTime int64) bool {
 	return m.retriesByTime() && retryTime >= base.Milliseconds(m.rules.RetryFor)
@@ -112,11 +128,24 @@ func (m *member) isLastAttempt(attempt int) bool {
 // attempt (EX-19).
 func BackoffAfter(rules *base.Rules, attempt int, delivery int64) int64 {
 	backoff := base.Milliseconds(rules.Backoff)
-	longest := max(backoff, base.Milliseconds(cmp.Or(rules.MaxBackoff, defaultMaxBackoff)))
+	longest := backoffLimit(rules)
 	for ; attempt > 1 && 0 < backoff && backoff < longest; attempt-- {
 		backoff *= 2
 	}
-	backoff = min(backoff, longest)
+	return withJitter(rules, min(backoff, longest), delivery)
+}
+
+// LongestBackoff returns the milliseconds of the back-off that follows this delivery, if it ends with a return that is
+// not free (SV-39).
+func LongestBackoff(rules *base.Rules, delivery int64) int64 {
+	return withJitter(rules, backoffLimit(rules), delivery)
+}
+
+func backoffLimit(rules *base.Rules) int64 {
+	return base.Milliseconds(max(rules.Backoff, cmp.Or(rules.MaxBackoff, defaultMaxBackoff)))
+}
+
+func withJitter(rules *base.Rules, backoff, delivery int64) int64 {
 	if rules.Jitter {
 		const golden = 2654435769 // 2³² divided by the golden ratio, which spreads consecutive numbers evenly
 		backoff -= int64(uint32(delivery)*golden) * (backoff/2 + 1) >> 32

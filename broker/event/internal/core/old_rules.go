@@ -26,6 +26,7 @@ func (r *Replicated) raiseLevel() {
 	for g := range r.Broker.topics.allGroups {
 		g.beginCounters(r)
 		g.beginTrackingDrops(r)
+		g.convertOldReturns()
 	}
 	r.beginProgressRules()
 }

@@ -73,7 +73,7 @@ func (r *Replicated) Leave(m base.Member, reason string) (bool, error) {
 		return false, err
 	}
 	if leaver := c.cached; leaver != nil && reason == remote.ReasonReturn {
-		r.Crashes.addReturns(leaver.group, func(holder *member) bool { return holder == leaver })
+		r.returnAtLeave(c.topic.state, leaver)
 	}
 	left, err := c.Leave()
 	if _, g := r.Broker.topics.findCurrent(m); g != nil {

@@ -28,15 +28,24 @@ func (r *Replicated) SetPresence(c Call, presence remote.Presence) {
 	r.Expire()                         // because a dead letter may make room
 	topics := r.Broker.topics.sorted() // a dead letter may make room, so the order affects the result
 	isLost := presence == remote.Absent
+	makesReturns := presence != remote.Present
+	if presence == remote.Dismissed { // a backup must not fail the records whose handlers run on
+		presence, makesReturns = remote.Gone, !r.countsReturns()
+	}
 	var lost loss
 	if isLost {
-		lost = r.Crashes.describeLoss(r.number, r.progressRules)
+		lost = r.Crashes.describeLoss(r.number, r.progressRules, r.countsReturns())
+	} else {
+		lost.ranAlone = r.Crashes.hasOneRunning(r.processes.of(c.Session))
 	}
 	for _, t := range topics {
 		for _, g := range t.groupList.sorted() {
 			if isLost {
 				r.call.Group = g.name
 				r.Crashes.countLoss(t, g, lost)
+			}
+			if makesReturns {
+				r.returnAll(t, slices.Collect(g.takenBy(r.call.Session)), lost.ranAlone)
 			}
 			r.setPresenceIn(g, presence)
 		}
@@ -54,11 +63,8 @@ func (r *Replicated) SetPresence(c Call, presence remote.Presence) {
 	}
 }
 
-// setPresenceIn gives back the session's deliveries, and makes its members join or leave the group.
+// setPresenceIn gives back the session's remaining deliveries, and makes its members join or leave the group.
 func (r *Replicated) setPresenceIn(g *group, presence remote.Presence) {
-	if presence != remote.Present {
-		r.Crashes.addReturns(g, (*member).handsOver)
-	}
 	g.giveBack(func(session remote.Session, _ int64) bool { return session == r.call.Session })
 	for _, name := range slices.Sorted(maps.Keys(g.claims.Members)) {
 		claim := g.claims.Members[name]

@@ -133,7 +133,7 @@ func (w *window) recordsFrom(from int64) iter.Seq[stored.Numbered] {
 	}
 }
 
-// A Pending is the state of a record that is in flight, or that has a failed attempt or keeps returning (EX-30).
+// A Pending is the state of a record that is in flight, or that has a failed attempt (EX-30).
 type Pending struct {
 	Partition    int
 	Offset       int64
@@ -145,8 +145,6 @@ type Pending struct {
 	Delivery     int64  // 0 unless Next has put it in flight
 	Since        int64  // when that delivery began
 	BackoffEnd   int64  // 0 if it is in flight or has no back-off
-
-	KeepsReturning bool // see crash_returns.go
 
 	entry *entry // nil unless the group is ordered by key
 }
@@ -204,7 +202,7 @@ func (v GroupView) pendingByKey(yield func(*Pending) bool) {
 }
 
 func (e *entry) isPending() bool {
-	return e.holder != nil || e.Failures > 0 || keepsReturning(&e.Retries)
+	return e.holder != nil || e.Failures > 0 || hasOldReturns(&e.Retries)
 }
 
 func (p *Pending) setEntry(e *entry) {
@@ -214,7 +212,6 @@ func (p *Pending) setEntry(e *entry) {
 	p.Number = e.Number
 	p.Failures = e.Failures
 	p.Reason = e.Retries.Reason
-	p.KeepsReturning = keepsReturning(&e.Retries)
 	p.Member = ""
 	if e.holder != nil {
 		p.Member = e.holder.name
@@ -235,7 +232,7 @@ func (v GroupView) pendingIn(partitions uint64) iter.Seq[*Pending] {
 					continue
 				}
 				p := v.pendingOf(i, isRedelivery)
-				isPending := p.Member != "" || p.Failures > 0 || p.KeepsReturning
+				isPending := p.Member != "" || p.Failures > 0 || hasOldReturns(d.progress[i].retriesOf(isRedelivery))
 				if isPending && !yield(&p) {
 					return
 				}
@@ -252,7 +249,6 @@ func (v GroupView) pendingOf(partition int, isRedelivery bool) Pending {
 	p := Pending{Partition: partition, Offset: g.committed[partition], IsRedelivery: isRedelivery}
 	p.Failures = *progress.failuresOf(isRedelivery)
 	p.Reason = progress.retriesOf(isRedelivery).Reason
-	p.KeepsReturning = keepsReturning(progress.retriesOf(isRedelivery))
 	if isRedelivery {
 		p.Offset = d.firstRedelivery(&v.topic.partitions[partition]).Offset
 	}

@@ -330,29 +330,6 @@ func TestQuarantine_AWaitForAnIdleGroupReadsNoDamagedRedelivery(t *testing.T) {
 	assert.Contains(t, backlog, "2 left, the first in partition 1 at offset 0")
 }
 
-// FI-10, CL-18
-func TestQuarantine_OfARedeliveryThatKeepsReturning(t *testing.T) {
-	f := newFailingFile(t, &base.Rules{HandOver: time.Second})
-	f.send(0, 0, "bad")
-	letter := f.take().Records
-	f.call(nextCall(0, base.Reject, letter...), nil)
-	f.call(protocol.Call{Op: "redeliver", Group: "g", Deliveries: []int64{letter[0].Delivery}}, nil)
-	for f.session = 1; f.session <= 3; {
-		f.take()
-		f.call(protocol.Call{Op: "leave", Group: "g", Member: "m", Reason: remote.ReasonReturn}, nil)
-		f.session++
-		f.join("m")
-	}
-	var named []remote.Suspects
-	f.call(protocol.Call{Op: "suspects"}, &named)
-	require.Len(t, named, 1)
-
-	f.send(1, 0, "sound")
-	f.damaged = "bad"
-	require.Equal(t, []string{"sound"}, payloadsOf(f.take()))
-	assert.NoError(t, f.try(protocol.Call{Op: "suspects"}, nil))
-}
-
 // FI-10
 func TestQuarantine_DoesNotHelpAnOperatorsCall(t *testing.T) {
 	f := newFailingFile(t, &base.Rules{Order: base.ByKey})

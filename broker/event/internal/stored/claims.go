@@ -63,6 +63,8 @@ type DeliveryClaim struct {
 type Session struct {
 	Process int64 // the random number that its client has named
 	Crash   int64 // number of the call that has found a busy session of this process lost, or 0
+
+	WasStopping bool // a member of the process had announced a stop before that crash (CL-12)
 }
 
 // NewClaims returns the claims of a group in which no session holds anything.

@@ -2,12 +2,12 @@ package stored
 
 import "github.com/eventbroker/eventbroker/broker/internal/remote"
 
-// Incidents are the last deliveries of a record that have ended with their process or their worker. A crash is the
+// Incidents are the last deliveries of a record that have ended with their process (CL-05). A crash is the
 // number of the call that has reported the loss. Incidents are replaced and never changed, so copies share them.
 type Incidents struct {
 	Crashes        []int64          // in which it has lost an attempt (CL-05)
 	OverdueCrashes []int64          // in which it had an overdue handler (CL-11)
-	Returns        []remote.Session // from which it has come back in a row, without an attempt (CL-18)
+	Returns        []remote.Session // only at level 8: from which it has returned in a row
 }
 
 // Copy returns the value, or the zero value if i is nil. It shares the lists.
