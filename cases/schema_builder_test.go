@@ -224,6 +224,7 @@ var fieldOf = map[string]string{
 	"history_cut_at":   "When the history has last dropped records early, or 0.",
 	"used_bytes":       "What the topic counts for max_bytes, or 0 without that option.",
 	"broker_max_bytes": "The broker's max_bytes, or 0.",
+	"duplicates":       "The number of records that were ever dropped as duplicates.",
 	"damaged":          "The number of partitions in which a damaged block holds up the group.",
 	"redeliveries":     "The part of lag that is dead letters.",
 	"waiting_since":    "Like oldest, but a record that was delayed counts from when it was due.",

@@ -51,6 +51,8 @@ type PendingRecord = base.PendingRecord
 //   - Replaying bool: whether the group has yet to settle records that have come from the history.
 //   - FullWindows int: the number of partitions in which records wait although a worker could take them, because the
 //     group is ordered by key and has reached its limit of unsettled records.
+//   - HeldBack int: the number of records that the group has read, and that wait behind an earlier record of their key.
+//     It is 0 if the group is ordered by partition.
 type GroupStatus = base.GroupStatus
 
 // Blocked counts the partitions of a topic that refuse records, although they are below their capacity. A later version
@@ -81,6 +83,7 @@ type Blocked = base.Blocked
 //   - UsedBytes int64: what the topic counts for the broker's limit of bytes, without the history. It is 0 if the
 //     broker has no such limit.
 //   - BrokerMaxBytes int64: the current limit of bytes for all topics together, or 0.
+//   - Duplicates int64: the number of records that were ever dropped because the topic remembered their id.
 type TopicStatus = base.TopicStatus
 
 // A GroupRecordStatus says what has become of a record in one group. A later version may add to its fields:

@@ -145,7 +145,8 @@ TEST(Value, ComparesAndPrintsResultsOfWatching) {
     EXPECT_EQ(printed(g),
               R"(GroupStatus("g", order=key, members=["m"], lag=1, in_flight=2, retrying=3, dead_letters=4, )"
               R"(oldest=5, since=6, acknowledged=7, failed=8, reason="no", failed_at=9, damaged=0, )"
-              R"(redeliveries=0, waiting_since=null, paused_since=10, replaying=true, full_windows=0))");
+              R"(redeliveries=0, waiting_since=null, paused_since=10, replaying=true, full_windows=0, )"
+              R"(held_back=0))");
 
     using T = TopicStatus;
     T t;
@@ -160,7 +161,7 @@ TEST(Value, ComparesAndPrintsResultsOfWatching) {
               "TopicStatus(partitions=1, capacity=2, full=3, retained=4, sent=5, delayed=6, next_due=7, groups=[" +
                   printed(g) +
                   "], blocked=Blocked(by_bytes=0, by_batch=8, for_delays=0), ids=0, id_window=9, history=" +
-                  printed(t.history) + ", history_cut_at=null, used_bytes=0, broker_max_bytes=0)");
+                  printed(t.history) + ", history_cut_at=null, used_bytes=0, broker_max_bytes=0, duplicates=0)");
 
     using P = PendingRecord;
     P p;

@@ -453,8 +453,10 @@ func TestCopy_ToOtherPartitionsKeepsIDs(t *testing.T) {
 	must(b.NextAt("t", "g", "m", nil, 1, sceneTime))
 	send(kept[2], 0)
 	send("delayed", time.Hour)
+	require.True(t, send("delayed", time.Hour).Duplicate)
 
 	b = withPartitions(t, source, 1, groups)
+	assert.EqualValues(t, 1, must(b.Inspect("t")).Duplicates)
 	handled.Duplicate = true
 	assert.Equal(t, handled, send("handled", 0))
 	must(b.SetIDWindow("t", 0))

@@ -44,6 +44,7 @@ inline const ordered_json group_status = {
     {"paused_since", "number"},
     {"replaying", "truth"},
     {"full_windows", "number"},
+    {"held_back", "number"},
 };
 
 inline const ordered_json blocked = {
@@ -68,6 +69,7 @@ inline const ordered_json topic_status = {
     {"history_cut_at", "number"},
     {"used_bytes", "number"},
     {"broker_max_bytes", "number"},
+    {"duplicates", "number"},
 };
 
 inline const ordered_json group_record_status = {

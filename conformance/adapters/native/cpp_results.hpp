@@ -44,6 +44,7 @@ inline void to_json(adapter::json &json, const GroupStatus &value) {
     json["paused_since"] = field_of(value.paused_since);
     json["replaying"] = field_of(value.replaying);
     json["full_windows"] = field_of(value.full_windows);
+    json["held_back"] = field_of(value.held_back);
 }
 
 inline void to_json(adapter::json &json, const Blocked &value) {
@@ -68,6 +69,7 @@ inline void to_json(adapter::json &json, const TopicStatus &value) {
     json["history_cut_at"] = field_of(value.history_cut_at);
     json["used_bytes"] = field_of(value.used_bytes);
     json["broker_max_bytes"] = field_of(value.broker_max_bytes);
+    json["duplicates"] = field_of(value.duplicates);
 }
 
 inline void to_json(adapter::json &json, const GroupRecordStatus &value) {

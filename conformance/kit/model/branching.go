@@ -28,7 +28,7 @@ func (t *EventTopic) copy() *EventTopic {
 	to := &EventTopic{
 		Partitions: make([]*EventPartition, len(t.Partitions)), Groups: make(map[string]*EventGroup, len(t.Groups)),
 		Turn: t.Turn, IDWindow: t.IDWindow, RecentIDs: maps.Clone(t.RecentIDs), Sequence: t.Sequence,
-		Retention: t.Retention, Entered: slices.Clone(t.Entered), IsCut: t.IsCut,
+		Retention: t.Retention, Entered: slices.Clone(t.Entered), IsCut: t.IsCut, Duplicates: t.Duplicates,
 	}
 	for p, partition := range t.Partitions {
 		to.Partitions[p] = &EventPartition{
@@ -51,7 +51,7 @@ func (t *EventTopic) copy() *EventTopic {
 // Same compares the topics.
 func (e *Event) Same(other Branching) bool {
 	return e.Deliveries == other.(*Event).Deliveries && maps.EqualFunc(e.Topics, other.(*Event).Topics, func(a, b *EventTopic) bool {
-		return a.Turn == b.Turn && a.IDWindow == b.IDWindow && a.Sequence == b.Sequence &&
+		return a.Turn == b.Turn && a.IDWindow == b.IDWindow && a.Sequence == b.Sequence && a.Duplicates == b.Duplicates &&
 			a.Retention == b.Retention && slices.Equal(a.Entered, b.Entered) && a.IsCut == b.IsCut &&
 			maps.Equal(a.RecentIDs, b.RecentIDs) && slices.EqualFunc(a.Partitions, b.Partitions, samePartition) &&
 			maps.EqualFunc(a.Groups, b.Groups, sameEventGroup)

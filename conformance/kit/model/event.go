@@ -35,6 +35,8 @@ type EventTopic struct {
 	RecentIDs map[string]EventReceipt // the ids whose window has begun and is not over
 	Sequence  int64                   // of the last delayed record that was sent (EX-41)
 
+	Duplicates int64 // the records that were dropped as duplicates (EX-63)
+
 	Retention EventRetention
 	Entered   []int // the partition of each record of the history, in the order in which they entered (EX-45)
 	IsCut     bool  // the history has given way to max_bytes, and has dropped nothing for its limits since (EX-29)

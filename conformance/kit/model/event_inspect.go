@@ -47,7 +47,7 @@ func (e *Event) inspect(c eventCall) any {
 		"delayed": details["delayed"], "next_due": details["next_due"], "groups": groups,
 		"blocked": e.blocked(topic), "ids": int64(len(topic.RecentIDs)), "id_window": topic.IDWindow,
 		"history": e.history(c), "history_cut_at": nowIf(topic.IsCut),
-		"used_bytes": e.usedBytes(topic), "broker_max_bytes": e.MaxBytes,
+		"used_bytes": e.usedBytes(topic), "broker_max_bytes": e.MaxBytes, "duplicates": topic.Duplicates,
 	}
 }
 
@@ -84,7 +84,7 @@ func (g *EventGroup) inspect(topic *EventTopic, name string) map[string]any {
 	return map[string]any{
 		"name": name, "order": g.Order(), "members": names(g.Members),
 		"lag": lag, "in_flight": details["in_flight"], "retrying": details["retrying"], "dead_letters": int64(len(g.DeadLetters)),
-		"oldest": timeValue(earliest(times)), "since": earliest(since),
+		"held_back": details["held_back"], "oldest": timeValue(earliest(times)), "since": earliest(since),
 		"acknowledged": g.Counters.Acknowledged, "failed": g.Counters.Failed, "reason": g.Counters.Reason, "failed_at": g.Counters.FailedAt,
 	}
 }

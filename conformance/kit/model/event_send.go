@@ -92,6 +92,7 @@ func inWords(text string) int { return (len(text) + 7) / 8 * 8 }
 func (e *Event) send(c eventCall) (any, error) {
 	topic := e.Topics[c.topic]
 	if first, duplicate := e.firstSend(topic, c); duplicate {
+		topic.Duplicates++
 		return first.value(true), nil
 	}
 	hasRoom := e.HasRoom

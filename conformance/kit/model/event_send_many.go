@@ -112,6 +112,7 @@ func (e *Event) sendMany(c eventCall) (any, error) {
 	results := []any{}
 	for _, r := range c.batch {
 		if first, duplicate := e.firstSend(topic, r); duplicate {
+			topic.Duplicates++
 			results = append(results, first.value(true))
 			continue
 		}

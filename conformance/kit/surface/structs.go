@@ -72,7 +72,7 @@ var (
 		{"partitions", Int32}, {"capacity", Int32}, {"full", Int32}, {"retained", Int64}, {"sent", Int64},
 		{"delayed", Int64}, {"next_due", Time}, {"groups", List{GroupStatus}},
 		{"blocked", Blocked}, {"ids", Int64}, {"id_window", Time}, {"history", TopicHistory}, {"history_cut_at", Time},
-		{"used_bytes", Int64}, {"broker_max_bytes", Int64},
+		{"used_bytes", Int64}, {"broker_max_bytes", Int64}, {"duplicates", Int64},
 	}}
 	Blocked     = &Struct{"blocked", []Param{{"by_bytes", Int32}, {"by_batch", Int32}, {"for_delays", Int32}}}
 	GroupStatus = &Struct{"group status", []Param{
@@ -80,7 +80,7 @@ var (
 		{"lag", Int64}, {"in_flight", Int64}, {"retrying", Int64}, {"dead_letters", Int64}, {"oldest", Time}, {"since", Time},
 		{"acknowledged", Int64}, {"failed", Int64}, {"reason", String}, {"failed_at", Time},
 		{"damaged", Int32}, {"redeliveries", Int64}, {"waiting_since", Time}, {"paused_since", Time},
-		{"replaying", Bool}, {"full_windows", Int32},
+		{"replaying", Bool}, {"full_windows", Int32}, {"held_back", Int64},
 	}}
 	// PendingRecord is a record that is in flight or has failed. Its member is "" if it is not in flight.
 	PendingRecord = &Struct{"pending record", []Param{

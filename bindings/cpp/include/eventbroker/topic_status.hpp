@@ -78,6 +78,10 @@ struct GroupStatus : private detail::Extensible {
     /// The number of partitions in which records wait although a worker could take them, because the group is ordered
     /// by key and has reached its limit of unsettled records.
     std::int64_t full_windows = 0;
+
+    /// The number of records that the group has read, and that wait behind an earlier record of their key. It is 0 if
+    /// the group is ordered by partition.
+    std::int64_t held_back = 0;
 };
 
 [[nodiscard]] inline bool operator==(const GroupStatus &a, const GroupStatus &b) {
@@ -99,7 +103,8 @@ struct GroupStatus : private detail::Extensible {
            a.waiting_since == b.waiting_since &&
            a.paused_since == b.paused_since &&
            a.replaying == b.replaying &&
-           a.full_windows == b.full_windows;
+           a.full_windows == b.full_windows &&
+           a.held_back == b.held_back;
 }
 
 [[nodiscard]] inline bool operator!=(const GroupStatus &a, const GroupStatus &b) { return !(a == b); }
@@ -126,6 +131,7 @@ inline std::ostream &operator<<(std::ostream &out, const GroupStatus &value) {
     out << ", paused_since=" << detail::Printed{value.paused_since};
     out << ", replaying=" << detail::Printed{value.replaying};
     out << ", full_windows=" << detail::Printed{value.full_windows};
+    out << ", held_back=" << detail::Printed{value.held_back};
     return out << ")";
 }
 
@@ -152,6 +158,7 @@ inline GroupStatus read_group_status(ResultReader frame) {
     value.paused_since = optional_time(frame.number());
     value.replaying = frame.number() == 1;
     value.full_windows = frame.number();
+    value.held_back = frame.number();
     return value;
 }
 
@@ -248,6 +255,9 @@ struct TopicStatus : private detail::Extensible {
 
     /// The current limit of bytes for all topics together, or 0.
     std::int64_t broker_max_bytes = 0;
+
+    /// The number of records that were ever dropped because the topic remembered their id.
+    std::int64_t duplicates = 0;
 };
 
 [[nodiscard]] inline bool operator==(const TopicStatus &a, const TopicStatus &b) {
@@ -265,7 +275,8 @@ struct TopicStatus : private detail::Extensible {
            a.history == b.history &&
            a.history_cut_at == b.history_cut_at &&
            a.used_bytes == b.used_bytes &&
-           a.broker_max_bytes == b.broker_max_bytes;
+           a.broker_max_bytes == b.broker_max_bytes &&
+           a.duplicates == b.duplicates;
 }
 
 [[nodiscard]] inline bool operator!=(const TopicStatus &a, const TopicStatus &b) { return !(a == b); }
@@ -288,6 +299,7 @@ inline std::ostream &operator<<(std::ostream &out, const TopicStatus &value) {
     out << ", history_cut_at=" << detail::Printed{value.history_cut_at};
     out << ", used_bytes=" << detail::Printed{value.used_bytes};
     out << ", broker_max_bytes=" << detail::Printed{value.broker_max_bytes};
+    out << ", duplicates=" << detail::Printed{value.duplicates};
     return out << ")";
 }
 
@@ -310,6 +322,7 @@ inline TopicStatus read_topic_status(ResultReader frame) {
     value.history_cut_at = optional_time(frame.number());
     value.used_bytes = frame.number();
     value.broker_max_bytes = frame.number();
+    value.duplicates = frame.number();
     return value;
 }
 

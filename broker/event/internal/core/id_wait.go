@@ -65,6 +65,7 @@ func (t *topicState) endWaitsFor(id stored.IDHash, receipt base.Receipt) {
 		s := a.sender
 		if b := s.batch; b == nil {
 			s.receipt[0] = receipt
+			t.ids.countDuplicates(1)
 		} else {
 			b.markDuplicate(a.index, receipt)
 			if b.need = b.needOf(false); b.need.records > 0 {

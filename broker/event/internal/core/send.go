@@ -62,6 +62,7 @@ func (s *Sender) sendSpecial(when timing) (receipt base.Receipt, queued *Sender,
 	var old replacement
 	if !s.id.IsZero() {
 		if receipt = t.ids.findDuplicate(s.id, t.delays, when, &old); receipt.Duplicate {
+			t.ids.countDuplicates(1)
 			return receipt, nil, nil
 		}
 	}

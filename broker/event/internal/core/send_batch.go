@@ -264,9 +264,11 @@ func (t *topicState) publishBatch(b *sendBatch, inLog, inDelays *room) {
 	for i, record := range b.records {
 		switch partition := b.partitions[i]; {
 		case partition == knownDuplicate:
+			t.ids.countDuplicates(1)
 		case partition <= firstRepeat:
 			b.receipts[i] = b.receipts[firstRepeat-partition]
 			b.receipts[i].Duplicate = true
+			t.ids.countDuplicates(1)
 		case b.isDelayed(i):
 			b.receipts[i] = t.delay(t.takeTurn(partition, inDelays), record, b.id(i), b.timings[i])
 		default:

@@ -63,6 +63,7 @@ func topicStatus(v core.View) base.TopicStatus {
 	}
 	s.HistoryCutAt = v.HistoryCutAt()
 	s.IDs, s.IDWindow = v.IDs()
+	s.Duplicates = v.Duplicates()
 	s.UsedBytes, s.BrokerMaxBytes = v.Bytes()
 	for _, p := range description.Partitions {
 		s.Retained += p.Retained
@@ -94,6 +95,7 @@ func groupStatus(
 		Members:      description.Members,
 		InFlight:     details.InFlight,
 		Retrying:     details.Retrying,
+		HeldBack:     details.HeldBack,
 		Acknowledged: counters.Acknowledged,
 		Failed:       counters.Failed,
 		Reason:       counters.Reason,

@@ -120,6 +120,9 @@ func (m *stateMachine) apply(op *protocol.Operation, direct *protocol.Direct) (_
 		return r.Quarantine(core.BlockUse{Topic: c.Topic, Group: c.Group, Partition: c.Partition, Entry: c.Offset}), nil
 	case protocol.ShedHistory:
 		return r.ShedHistory(), nil
+	case protocol.CountDuplicates:
+		r.CountDuplicates(c.Topic, c.Count)
+		return true, nil
 
 	case protocol.PlanSeek, protocol.RepairSeek:
 		return r.RepairSeek(c.Topic, c.Group, cmp.Or(c.Seek, &remote.Seek{}), op == protocol.PlanSeek)

@@ -28,7 +28,7 @@ func (m *fileMachine) openReadCache(e *remote.Entry, isReplay bool) {
 
 // closeReadCache gives the outcome its read cache. unsaved is the estimate from before the change.
 func (m *fileMachine) closeReadCache(e *remote.Entry, isReplay bool, unsaved int64, out *remote.Outcome) {
-	if out.Effect != remote.Nothing && e.Level >= codec.ReadCaches && !m.readCache.IsEmpty() {
+	if out.Effect > remote.Counted && e.Level >= codec.ReadCaches && !m.readCache.IsEmpty() {
 		m.searches += m.readCache.DelayedSearches()
 		if !isReplay {
 			// A payload that moves from a block into memory must be saved again, so the estimate shows it.

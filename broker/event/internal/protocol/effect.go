@@ -69,12 +69,18 @@ func publishManyEffect(_ *Call, result any) remote.Effect {
 }
 
 func sendEffect(_ *Call, result any) remote.Effect {
-	return effectIf(!result.(*base.Sent).Position.Duplicate, remote.Added)
+	if result.(*base.Sent).Position.Duplicate {
+		return remote.Counted
+	}
+	return remote.Added
 }
 
 func sendManyEffect(c *Call, result any) remote.Effect {
-	sent := result.(*base.Sent)
-	return effectIf(len(c.Records) > sent.Duplicates(), remote.Added)
+	duplicates := result.(*base.Sent).Duplicates()
+	if len(c.Records) > duplicates {
+		return remote.Added
+	}
+	return effectIf(duplicates > 0, remote.Counted)
 }
 
 func idWindowEffect(c *Call, result any) remote.Effect {

@@ -70,6 +70,9 @@ var (
 	Quarantine  = define(5, "quarantine", Changes, ifTrue(remote.Changed))
 	ShedHistory = define(5, "shed_history", Changes, ifTrue(remote.Changed))
 
+	// A file stores this call in place of a send that has only duplicates. Count has their number.
+	CountDuplicates = define(9, "count_duplicates", Flows, always(remote.Counted))
+
 	// Only the command makes these calls; see [remote.Repairer].
 	PlanSeek     = define(5, "plan_seek", Queries, nil)
 	RepairSeek   = define(5, "repair_seek", Changes, repairSeekEffect)

@@ -158,7 +158,8 @@ func (a *adopter) validIDs(ids *stored.IDs) bool {
 	}
 	isReadable := a.from != nil || !hasRuns(ids)
 	return isReadable && slices.IsSortedFunc(ids.Recent, stored.CompareIDs) &&
-		areCounts(ids.Ended, max(ids.Moved, -ids.Moved), ids.Window) && ids.Window <= base.MaxDelay.Milliseconds()
+		areCounts(ids.Ended, max(ids.Moved, -ids.Moved), ids.Window, ids.Duplicates) &&
+		ids.Window <= base.MaxDelay.Milliseconds()
 }
 
 func hasRuns(ids *stored.IDs) bool { return len(ids.Runs) > 0 || ids.Depth != 0 }

@@ -39,6 +39,7 @@ func (e *Estimate) AddLoaded(state *State) {
 	e.Growth += int64(numberBytes * len(state.Sessions))
 	for _, t := range state.Topics {
 		if t.IDs != nil {
+			e.Growth += numberBytes // for the count of duplicates
 			e.addCancellations(t.Delays)
 		}
 		if t.History != nil {

@@ -26,6 +26,8 @@ type IDs struct {
 	Runs   map[int64][]IDRun // by node of the tree, the oldest first; see [RootNode]
 	Depth  int               // no node with runs is deeper
 	Moved  int64             // milliseconds by which the relative delayed records have ever moved with the clock
+
+	Duplicates int64 `level:"9"` // number of the records that were ever dropped as duplicates (EX-63)
 }
 
 // An IDPeriod stands for the ids that were published from First through Last.

@@ -135,6 +135,10 @@ class GroupStatus(PickledAsTuple, Result):
     """The number of partitions in which records wait although a worker could take them, because
     the group is ordered by key and has reached its limit of unsettled records.
     """
+    held_back: int = 0
+    """The number of records that the group has read, and that wait behind an earlier record of
+    their key. It is 0 if the group is ordered by partition.
+    """
 
 
 def read_group_status(frame: ResultReader) -> GroupStatus:
@@ -159,6 +163,7 @@ def read_group_status(frame: ResultReader) -> GroupStatus:
         paused_since=frame.number() / 1000 or None,
         replaying=frame.number() == 1,
         full_windows=frame.number(),
+        held_back=frame.number(),
     )
 
 
@@ -231,6 +236,8 @@ class TopicStatus(PickledAsTuple, Result):
     """
     broker_max_bytes: int = 0
     """The current limit of bytes for all topics together, or 0."""
+    duplicates: int = 0
+    """The number of records that were ever dropped because the topic remembered their id."""
 
 
 def read_topic_status(frame: ResultReader) -> TopicStatus:
@@ -251,6 +258,7 @@ def read_topic_status(frame: ResultReader) -> TopicStatus:
         history_cut_at=frame.number() / 1000 or None,
         used_bytes=frame.number(),
         broker_max_bytes=frame.number(),
+        duplicates=frame.number(),
     )
 
 

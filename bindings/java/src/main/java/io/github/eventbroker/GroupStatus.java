@@ -77,4 +77,10 @@ public sealed interface GroupStatus permits Results.GroupStatus {
      * ordered by key and has reached its limit of unsettled records.
      */
     long fullWindows();
+
+    /**
+     * Returns the number of records that the group has read, and that wait behind an earlier record of their key. It is
+     * 0 if the group is ordered by partition.
+     */
+    long heldBack();
 }

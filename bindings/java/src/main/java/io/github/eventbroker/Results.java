@@ -67,7 +67,8 @@ final class Results {
             Instant waitingSince,
             Instant pausedSince,
             boolean replaying,
-            long fullWindows)
+            long fullWindows,
+            long heldBack)
             implements io.github.eventbroker.GroupStatus {}
 
     static GroupStatus readGroupStatus(ResultReader frame) {
@@ -90,6 +91,7 @@ final class Results {
                 frame.timeOrNull(),
                 frame.timeOrNull(),
                 frame.number() == 1,
+                frame.number(),
                 frame.number());
     }
 
@@ -121,7 +123,8 @@ final class Results {
             io.github.eventbroker.TopicHistory history,
             Instant historyCutAt,
             long usedBytes,
-            long brokerMaxBytes)
+            long brokerMaxBytes,
+            long duplicates)
             implements io.github.eventbroker.TopicStatus {}
 
     static TopicStatus readTopicStatus(ResultReader frame) {
@@ -139,6 +142,7 @@ final class Results {
                 Duration.ofMillis(frame.number()),
                 readHistory(frame.frame()),
                 frame.timeOrNull(),
+                frame.number(),
                 frame.number(),
                 frame.number());
     }

@@ -60,4 +60,7 @@ public sealed interface TopicStatus permits Results.TopicStatus {
 
     /** Returns the current limit of bytes for all topics together, or 0. */
     long brokerMaxBytes();
+
+    /** Returns the number of records that were ever dropped because the topic remembered their id. */
+    long duplicates();
 }
