@@ -10,6 +10,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/state"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/event/private"
+	"github.com/eventbroker/eventbroker/broker/internal/simulated"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -289,7 +290,9 @@ func TestLoss_VisitsTheGroupsByName(t *testing.T) {
 	}
 }
 
-func TestLoss_AConnectionHasOneSuspectAtATime(t *testing.T) {
+func TestLoss_AProcessHasOneSuspectAtATime(t *testing.T) {
+	simulated.ConnectionsAreProcesses = true
+	t.Cleanup(func() { simulated.ConnectionsAreProcesses = false })
 	inWorld(t, func(t *testing.T, w *world) {
 		b, _ := w.connect(Options{})
 		other, _ := w.connect(Options{})
@@ -318,7 +321,7 @@ func TestLoss_AConnectionHasOneSuspectAtATime(t *testing.T) {
 		assert.Equal(t, []string{"new"}, payloads(take(b, "t", "a")), "another record of its group")
 		assert.Empty(t, take(b, "u", "b"), "a suspect of another group")
 		assert.Len(t, take(b, "healthy", "b"), 1, "a handler may wait for another service of its process")
-		assert.Len(t, take(other, "v", "b"), 1, "another connection")
+		assert.Len(t, take(other, "v", "b"), 1, "another process")
 
 		assert.Equal(t, "u", w.await(b, "u", "b").Payload)
 		assert.WithinDuration(t, began.Add(3*rules.HandOver), time.Now(), time.Millisecond)

@@ -72,14 +72,10 @@ func serveTwice(addresses []string) error {
 	slog.SetLogLoggerLevel(slog.LevelError)
 	meeting := make(chan struct{})
 	handle := func(_ context.Context, r *event.HeldRecord) error {
-		var jobDone <-chan time.Time
-		if r.Attempt > 2 { // the first two crashes make suspects of both records
-			jobDone = time.After(3 * time.Second) // longer than the leases differ
-		}
 		select {
 		case meeting <- struct{}{}:
 		case <-meeting:
-		case <-jobDone:
+		case <-time.After(3 * time.Second): // longer than the leases differ
 			if r.Topic == healthy {
 				return nil
 			}
