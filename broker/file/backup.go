@@ -30,7 +30,7 @@ func (c *client) Backup(path string) error {
 // openForBackup returns a connection to an existing file, after beginBackup.
 func openForBackup(path string, o Options) (*client, error) {
 	o.NoCreate = true
-	c, err := open(path, o, newTuning())
+	c, err := openAs(reader, path, o, newTuning())
 	if err != nil {
 		return nil, err
 	}
@@ -65,7 +65,7 @@ func (c *client) withSnapshot(from *store, use func(local *localState, sessions 
 			return err
 		}
 		sessions := len(local.saved.Sessions)
-		local.endSessions(closeFrame, time.Now())
+		local.endSessions(closeFrame, time.Now(), false)
 		local.dropExpired()
 		return use(local, sessions)
 	})

@@ -146,7 +146,7 @@ func (s *saver) save(local *localState) (next epoch, err error) {
 		Time:        local.saved.Time,
 		HighestTime: local.saved.HighestTime,
 	}
-	if saved.State, err = local.machine.Save(local.level, s); err != nil {
+	if saved.State, err = local.machine.Save(codec.Latest, s); err != nil {
 		return next, err
 	}
 	saved.Used = newSpace(s.used)
@@ -155,9 +155,9 @@ func (s *saver) save(local *localState) (next epoch, err error) {
 		saved.Added = s.added
 		saved.Retired = append(slices.Clip(s.kept), retired{saved.Start, dropped})
 	}
-	data := bytes.NewBuffer([]byte{byte(local.level)})
+	data := bytes.NewBuffer([]byte{byte(codec.Latest)})
 	data.Grow(len(saved.State) + len(saved.State)/8)
-	if err := local.level.Write(data, &saved); err != nil {
+	if err := codec.Latest.Write(data, &saved); err != nil {
 		return next, err
 	}
 	return s.writeCheckpoint(data.Bytes(), saved.Start)

@@ -100,7 +100,7 @@ func TestClock_AWaitingCallNotices(t *testing.T) {
 		return len(c.watchers.all) > 0
 	})
 	require.NoError(t, c.lockedUntil(ctx)(func() error { // any change shows the time that the clock had
-		_, _, err := c.change(&entry{closeFrame, remote.Entry{Time: ahead, Level: codec.MovingWaits}})
+		_, _, err := c.change(&entry{closeFrame, remote.Entry{Time: ahead, Level: codec.Latest}})
 		return err
 	}))
 	assert.Len(t, (<-taken).Records, 1)

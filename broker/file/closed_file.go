@@ -104,19 +104,21 @@ func readState(s *store, size int64) (*localState, *recovery, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	local, err := found.stateWithoutSessions()
+	local, _, err := stateWithoutSessions(s, found.epoch, found.at, false)
 	return local, found, err
 }
 
-// stateWithoutSessions returns the state after the loss of all sessions. A loss needs a block if it makes a dead
-// letter. If that block is damaged, the method begins again with a quarantine, as [client.change] does.
-func (r *recovery) stateWithoutSessions() (*localState, error) {
+// stateWithoutSessions returns the state at a position after the loss of all sessions, with the latest level. It also
+// returns the effect of these losses. A loss needs a block if it makes a dead letter. If that block is damaged, the
+// function begins again with a quarantine, as [client.change] does.
+func stateWithoutSessions(s *store, ep epoch, end int64, noRoom bool) (*localState, remote.Effect, error) {
 	var quarantines [][]byte
+	var effect remote.Effect
 	var damage error
 	for now := time.Now(); ; {
-		local, err := localStateAt(r.store, r.epoch, r.at)
+		local, err := localStateAt(s, ep, end)
 		if err != nil {
-			return nil, err
+			return nil, effect, err
 		}
 		if e := local.clockEntry(now, 0); e != nil {
 			local.apply(e)
@@ -124,16 +126,17 @@ func (r *recovery) stateWithoutSessions() (*localState, error) {
 		for _, call := range quarantines {
 			e := entry{callFrame, remote.Entry{Time: now, Level: codec.Latest, Call: call}}
 			if local.apply(&e).Effect == remote.Nothing {
-				return nil, damage
+				return nil, effect, damage
 			}
 		}
-		damage = catching(r.store.path, func() error {
-			local.endSessions(lossFrame, now)
+		damage = catching(s.path, func() error {
+			effect = local.endSessions(lossFrame, now, noRoom)
+			local.raise()
 			return nil
 		})
 		call := local.machine.Quarantine()
 		if !errors.Is(damage, broker.ErrDamaged) || call == nil {
-			return local, damage
+			return local, effect, damage
 		}
 		quarantines = append(quarantines, call)
 	}

@@ -95,12 +95,16 @@ func NewInstant(s remote.Settings, snapshot any, size int64) (*Instant, error) {
 	if err != nil {
 		return nil, err
 	}
-	return InstantOf(s, m, blocks, size), m.Import(snapshot)
+	if err := m.Import(snapshot); err != nil {
+		return nil, err
+	}
+	return InstantOf(s, m, blocks, size), nil
 }
 
 // InstantOf is for package transfer. It is [NewInstant] for a state machine without members that reads these blocks.
 func InstantOf(s remote.Settings, m remote.FileMachine, blocks remote.BlockReader, size int64) *Instant {
 	local := &localState{newJournal(&store{}, epoch{Start: 1}), checkpoint{}, codec.Latest, foreignMachine{m, blocks}}
+	local.raise()
 	return &Instant{Machine: m, Settings: s, Size: size, local: local}
 }
 

@@ -33,7 +33,7 @@ func (e movedError) Unwrap() error { return e.error }
 
 // lossAfter returns the error of Close for a connection that has made changes, and has ended for this reason or not.
 func lossAfter(reason error) error {
-	if reason == nil || errors.Is(reason, broker.ErrInvalidArgument) { // a newer version has taken over the calls
+	if reason == nil {
 		return nil
 	}
 	if moved, ok := errors.AsType[movedError](reason); ok { // it is too late for its advice

@@ -18,7 +18,7 @@ import (
 //
 // Invariants:
 //   - The janitor replays only if the file has not changed between two polls, so it costs little in a busy file.
-//   - Dropping expired data never raises the level of the file, and an unchanged backup stays unchanged.
+//   - An unchanged backup stays unchanged.
 
 // A janitor holds what a connection remembers between its polls. Only the goroutine of [client.maintain] uses it.
 type janitor struct {
@@ -137,21 +137,15 @@ func (c *client) expire() (due int64, err error) {
 }
 
 // expiryDue is [remote.Expirer.ExpiryDue].
-func (l *localState) expiryDue() int64 {
-	if l.level < codec.Expiry {
-		return remote.Never
-	}
-	return l.machine.(remote.Expirer).ExpiryDue()
-}
+func (l *localState) expiryDue() int64 { return l.machine.(remote.Expirer).ExpiryDue() }
 
-// expiryEntry returns a call that only drops what has expired, or nil if nothing has. The call has the level of the
-// file, because a newer version that only reads must not shut out older versions.
+// expiryEntry returns a call that only drops what has expired, or nil if nothing has.
 func (l *localState) expiryEntry(now time.Time) *entry {
 	if l.expiryDue() > now.UnixMilli() {
 		return nil
 	}
-	call := l.machine.(remote.Expirer).ExpiryCall(l.level)
-	return &entry{callFrame, remote.Entry{Time: now, Level: l.level, Call: call}}
+	call := l.machine.(remote.Expirer).ExpiryCall(codec.Latest)
+	return &entry{callFrame, remote.Entry{Time: now, Level: codec.Latest, Call: call}}
 }
 
 // dropExpired drops the expired data of a local state without sessions, from which a backup or a copy is written.

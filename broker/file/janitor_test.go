@@ -10,7 +10,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker/event"
-	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -133,19 +132,6 @@ func TestJanitor_DropsIDs(t *testing.T) {
 	l := &janitor{}
 	eventually(t, "the window ends", func() bool { return l.poll(c) == nil && l.due == remote.Never })
 	assert.Greater(t, c.shared.end.Load(), sent)
-}
-
-// FI-08
-func TestJanitor_KeepsTheLevelOfTheFile(t *testing.T) {
-	path := leaveHistory(t, shortly)
-	tuned := manual(&fakeDisk{})
-	tuned.slack = 1 << 30
-	b, c := connect(t, path, Options{}, tuned)
-	c.local.level = codec.Expiry
-	visit(t, c)
-	assert.NotZero(t, c.lastChange.Load())
-	assert.Equal(t, codec.Expiry, c.local.level)
-	kill(b, c) // because the file is not really of that level
 }
 
 func TestJanitor_ShrinksWhatADeadProcessHasLeft(t *testing.T) {

@@ -126,9 +126,7 @@ func (c *client) fillSharedPage(h header, size int64) {
 	shared.size.Store(size)
 	shared.prepare(h.Epoch)
 	shared.end.Store(h.End)
-	shared.headerEnds[0].Store(h.End)
-	shared.headerEnds[1].Store(h.End)
-	shared.synced.Store(h.End)
+	shared.setSynced(h.End)
 	shared.version.Store(sharedPageVersion)
 	shared.magic.Store(sharedPageMagic)
 }

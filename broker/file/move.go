@@ -86,8 +86,8 @@ func (c *client) blocksToMove(from int64) ([]remote.Block, error) {
 	err := catching(c.path, func() error {
 		ep, _ := c.shared.position()
 		local, err := localStateAt(c.store, ep, ep.Start)
-		if err == nil && local.level >= codec.MovingBlocks {
-			_, err = local.machine.Save(local.level, list)
+		if err == nil {
+			_, err = local.machine.Save(codec.Latest, list)
 		}
 		return err
 	})

@@ -6,6 +6,7 @@ import (
 	"log/slog"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/random"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
@@ -19,7 +20,7 @@ func writeNew(s *store, local *localState, t *tuning, isBackup bool) (h header, 
 		func() error { return s.writeHeader(0, header{}) },
 		s.sync,
 		func() (err error) {
-			state, err := local.machine.Save(local.level, dryRun{to})
+			state, err := local.machine.Save(codec.Latest, dryRun{to})
 			if err == nil {
 				to.size, err = s.fill(headerSize, secondCopyEnd(int64(len(state))))
 			}

@@ -60,8 +60,9 @@ func (s *salvage) runFor(use func(*Instant) error, info fs.FileInfo) error {
 	if err != nil {
 		return err
 	}
-	local.endSessions(closeFrame, time.Now())
+	local.endSessions(closeFrame, time.Now(), false)
 	local.machine.DropDamaged(&s.damage)
+	local.raise()
 	return use(local.instant(info))
 }
 
@@ -193,7 +194,8 @@ func (s *salvage) beginUndone(local *localState) {
 	s.damage.Undone = &remote.Period{From: s.lastCall}
 	s.damage.Dropped = local.machine.BeginAdditions()
 	if s.dropsEarly {
-		local.endSessions(closeFrame, s.lastCall) // not now, because a later call may keep a history from expiring
+		// Not at the current time, because a later call may keep a history from expiring.
+		local.endSessions(closeFrame, s.lastCall, false)
 		local.machine.DropDamaged(&s.damage)
 		local.machine.BeginAdditions() // because DropDamaged has restored the limits
 	}

@@ -80,7 +80,7 @@ func (v *viewer) read(use func(*localState)) (*client, error) {
 			return nil, err
 		}
 	}
-	return v.connectLocked()
+	return v.connectLocked(reader)
 }
 
 // update loads the state unless the file is unchanged, and makes it read its blocks from f.
@@ -112,16 +112,16 @@ func (v *viewer) readEnd() []byte {
 func (v *viewer) connect() (*client, error) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
-	return v.connectLocked()
+	return v.connectLocked(writer)
 }
 
-func (v *viewer) connectLocked() (_ *client, err error) {
+func (v *viewer) connectLocked(as role) (_ *client, err error) {
 	if v.isClosed {
 		return nil, broker.ErrClosed
 	}
 	if v.client == nil {
 		v.local = nil
-		v.client, err = open(v.path, v.options, newTuning())
+		v.client, err = openAs(as, v.path, v.options, newTuning())
 	}
 	return v.client, err
 }

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
-	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/futex"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
@@ -248,9 +247,6 @@ func (c *client) checkWatches() {
 func (c *client) dueOf(w *watch, isOutdated bool) int64 {
 	if w.due == nil || isOutdated {
 		w.due, w.wakeUp = c.local.machine.Watch(w.condition)
-		if c.local.level < codec.WaitSlots {
-			w.wakeUp = remote.AnyChange
-		}
 		if w.listener != nil && w.listener.wakeUp != w.wakeUp {
 			return 0
 		}

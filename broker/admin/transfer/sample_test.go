@@ -165,12 +165,12 @@ func TestSamples_StayReadable(t *testing.T) {
 		want := codectest.ReadText(t, strings.TrimSuffix(path, "backup")+"txt")
 		bubble.Test(t, func(t *testing.T) {
 			time.Sleep(time.Until(content.Time) + time.Minute) // with the real clock, ids and the history would expire
-			read := func() string {
-				restored := copyTo(t, Home{Path: path}, newFile(t), Changes{WithoutMessages: true})
-				return answersOf(open(t, restored), level)
+			got := answersOf(open(t, copyTo(t, Home{Path: path}, newFile(t), Changes{WithoutMessages: true})), level)
+			if level < codec.Progress { // those rules deliver redeliveries in another order
+				assert.ElementsMatch(t, strings.Split(want, "\n"), strings.Split(got, "\n"), path)
+			} else {
+				assert.Equal(t, want, got, path)
 			}
-			assert.Equal(t, want, codectest.WithRulesOf(level, read), path)
-			assert.Equal(t, codectest.Unordered(want, "(.+)"), codectest.Unordered(read(), "(.+)"), path)
 		})
 
 		var again bytes.Buffer

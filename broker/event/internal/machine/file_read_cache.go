@@ -1,7 +1,6 @@
 package machine
 
 import (
-	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -18,17 +17,16 @@ func (m *fileMachine) maxReadCacheBytes() int { return min(max(4*m.loadedSize, 2
 
 // openReadCache precedes each change.
 func (m *fileMachine) openReadCache(e *remote.Entry, isReplay bool) {
-	switch {
-	case isReplay:
+	if isReplay {
 		m.readCache.Recall(e.ReadCache)
-	case e.Level >= codec.ReadCaches:
+	} else {
 		m.readCache.Record()
 	}
 }
 
 // closeReadCache gives the outcome its read cache. unsaved is the estimate from before the change.
-func (m *fileMachine) closeReadCache(e *remote.Entry, isReplay bool, unsaved int64, out *remote.Outcome) {
-	if out.Effect > remote.Counted && e.Level >= codec.ReadCaches && !m.readCache.IsEmpty() {
+func (m *fileMachine) closeReadCache(isReplay bool, unsaved int64, out *remote.Outcome) {
+	if out.Effect > remote.Counted && !m.readCache.IsEmpty() {
 		m.searches += m.readCache.DelayedSearches()
 		if !isReplay {
 			// A payload that moves from a block into memory must be saved again, so the estimate shows it.
