@@ -31,6 +31,6 @@ func NewFileMachine(
 // IsQuery reports whether a call of this process only reads, whatever the state is. That holds for the operations of
 // the kinds Reads and Queries.
 func IsQuery(e *remote.Entry) bool {
-	op := protocol.Find(protocol.NameOf(e.Call), codec.Latest)
+	op := protocol.Find(protocol.NameOf(e.Call), e.Level)
 	return op != nil && op.OnlyReads()
 }
