@@ -17,7 +17,7 @@ type loss struct {
 	ranAlone bool  // the process had one delivery, and no overdue handler; always false with the old rules
 	isInStop bool  // the process was stopping, so its deliveries are returns; always false before these are counted
 
-	isRepeated bool // another session of the process has already been lost with records
+	isRepeated bool // another session of the process has already been lost or closed with records
 
 	// hasOldRules is true if the progress rules do not hold. Only then can suspectsAll be true: one record has at most
 	// one attempt left, so all records of the session become suspects.

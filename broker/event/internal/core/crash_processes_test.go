@@ -194,3 +194,24 @@ func TestProcess_IsStoredUntilItsSessionsAreGone(t *testing.T) {
 		assert.Empty(t, s.Snapshot().Sessions)
 	})
 }
+
+// A handler that calls exit closes the connections one after another.
+func TestProcess_AReturnIsNotAloneBesideAnotherSession(t *testing.T) {
+	inProcessScenes(t, func(t *testing.T, s *processScene) {
+		rules := &base.Rules{Order: s.m.Rules.Order, MaxAttempts: 1}
+		s.leave(s.m)
+		s.leave(s.n)
+		for range freeReturns + 1 {
+			for _, m := range []base.Member{s.m, s.n} {
+				join := func() { m.Joined = block.Must(s.JoinNew(m, rules)).Joined }
+				s.callFrom(sceneProcess, s.sessions[m.Name], join)
+				s.take(m, 1)
+			}
+			for _, session := range s.losses {
+				s.setPresence(session, remote.Gone)
+			}
+		}
+		assert.Empty(t, s.deadLetters("g"))
+		assert.Empty(t, s.deadLetters("h"))
+	})
+}

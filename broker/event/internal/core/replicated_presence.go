@@ -32,12 +32,8 @@ func (r *Replicated) SetPresence(c Call, presence remote.Presence) {
 	if presence == remote.Dismissed { // a backup must not fail the records whose handlers run on
 		presence, makesReturns = remote.Gone, !r.countsReturns()
 	}
-	var lost loss
-	if isLost {
-		lost = r.Crashes.describeLoss(r.number, r.progressRules, r.countsReturns())
-	} else {
-		lost.ranAlone = r.Crashes.hasOneRunning(r.processes.of(c.Session))
-	}
+	// Also for a close, because a process that exits closes its connections one after another.
+	lost := r.Crashes.describeLoss(r.number, r.progressRules, r.countsReturns())
 	for _, t := range topics {
 		for _, g := range t.groupList.sorted() {
 			if isLost {
