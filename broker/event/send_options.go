@@ -29,8 +29,8 @@ type SendOptions struct {
 	// back no other record. Send returns the offset [Delayed], and does not wait for room: a partition can have
 	// as many delayed records as its capacity. The default, 0, means no delay.
 	//
-	// The record joins the order of its key when it is due and a member asks for records. So a later record can
-	// overtake one that is due.
+	// The record joins the order of its key when it is due. If very many are due, later records queue behind them,
+	// and have the offset [Delayed], too.
 	Delay time.Duration
 	// NotBefore is Delay with a point in time. Set at most one of the two.
 	NotBefore time.Time

@@ -29,20 +29,20 @@ cases:
       - {call: [create, t, 1], returns: true}
       - {call: [create, u, 1], returns: true}
       - {call: [join, t, g, m], returns: [0]}
-      - {call: [send, t, a, {time: 5, id: x, not_before: 100}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, a, {time: 5, id: x, not_before: 10000000000100}], returns: {partition: 0, offset: -2}}
       - {call: [send, t, b, {time: 5, id: z}], returns: {partition: 0, offset: 0}}
-      - {call: [send, t, c, {time: 5, key: k, not_before: 200}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, c, {time: 5, key: k, not_before: 10000000000200}], returns: {partition: 0, offset: -2}}
       - {call: [cancel, u, x], returns: false}
       - {call: [cancel, t, k], returns: false}
       - {call: [cancel, t, X], returns: false}
       - {call: [cancel, t, z], returns: false}
-      - {call: [next_at, t, g, m, [], 64, 100], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: b, attempt: 1, delivery: 1, attributes: {time: 5, key: "", headers: [], id: z}}]}}
+      - {call: [next_at, t, g, m, [], 64, 10000000000100], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: b, attempt: 1, delivery: 1, attributes: {time: 5, key: "", headers: [], id: z}}]}}
       - {call: [cancel, t, x], returns: false}
       - {call: [next_at, t, g, m, [[0, 1, ack, 0]], 0, 0], returns: {settled: [1], records: []}}
       - {call: [cancel, t, z], returns: false}
       - {call: [send, t, b, {time: 5, id: z}], returns: {partition: 0, offset: 0, duplicate: true}}
       - {call: [send, t, a, {time: 5, id: x}], returns: {partition: 0, offset: -2, duplicate: true}}
-      - {call: [next_at, t, g, m, [], 64, 100], returns: {settled: [], records: [{topic: t, partition: 0, offset: 1, payload: a, attempt: 1, delivery: 2, attributes: {time: 5, key: "", headers: [], id: x}}]}}
+      - {call: [next_at, t, g, m, [], 64, 10000000000100], returns: {settled: [], records: [{topic: t, partition: 0, offset: 1, payload: a, attempt: 1, delivery: 2, attributes: {time: 5, key: "", headers: [], id: x}}]}}
 
   - id: cancel-refuses-wrong-ids
     spec: [EX-39]
@@ -152,13 +152,13 @@ cases:
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
-      - {call: [send, t, a, {time: 5, id: x, not_before: 100}], returns: {partition: 0, offset: -2}}
-      - {call: [send, t, b, {time: 5, not_before: 200, latest: true}], raises: invalid_argument}
-      - {call: [send, t, b, {time: 5, id: "", not_before: 200, latest: true}], raises: invalid_argument}
+      - {call: [send, t, a, {time: 5, id: x, not_before: 10000000000100}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, b, {time: 5, not_before: 10000000000200, latest: true}], raises: invalid_argument}
+      - {call: [send, t, b, {time: 5, id: "", not_before: 10000000000200, latest: true}], raises: invalid_argument}
       - {call: [send, t, b, {time: 5, latest: true}], raises: invalid_argument}
-      - {call: [send, t, b, {time: 5, id: x, not_before: 200, partition: 1, latest: true}], raises: invalid_argument}
+      - {call: [send, t, b, {time: 5, id: x, not_before: 10000000000200, partition: 1, latest: true}], raises: invalid_argument}
       - {call: [send, t, c, {time: 5, latest: false}], returns: {partition: 0, offset: 0}}
-      - {call: [delayed, t, 0, 0, 1000], returns: [{record: {topic: t, partition: 0, offset: -2, payload: a, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: [], id: x}}, due: 100, sequence: 1}]}
+      - {call: [delayed, t, 0, 0, 1000], returns: [{record: {topic: t, partition: 0, offset: -2, payload: a, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: [], id: x}}, due: 10000000000100, sequence: 1}]}
 
   - id: replace-uses-the-room-of-the-old-record
     spec: [EX-52]
@@ -194,21 +194,21 @@ cases:
     steps:
       - {call: [create, t, 2], returns: true}
       - {call: [delayed, t, 0, 0, 1000], returns: []}
-      - {call: [send, t, a, {time: 5, partition: 1, not_before: 200}], returns: {partition: 1, offset: -2}}
-      - {call: [send, t, b, {time: 5, partition: 0, not_before: 100, id: x}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, a, {time: 5, partition: 1, not_before: 10000000000200}], returns: {partition: 1, offset: -2}}
+      - {call: [send, t, b, {time: 5, partition: 0, not_before: 10000000000100, id: x}], returns: {partition: 0, offset: -2}}
       - {call: [send, t, e, {time: 5, partition: 0}], returns: {partition: 0, offset: 0}}
-      - {call: [send, t, c, {time: 5, partition: 0, not_before: 200}], returns: {partition: 0, offset: -2}}
-      - {call: [send, t, d, {time: 5, partition: 1, not_before: 200}], returns: {partition: 1, offset: -2}}
-      - {call: [delayed, t, 0, 0, 1000], returns: [{record: {topic: t, partition: 0, offset: -2, payload: b, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: [], id: x}}, due: 100, sequence: 2}, {record: {topic: t, partition: 1, offset: -2, payload: a, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 200, sequence: 1}, {record: {topic: t, partition: 0, offset: -2, payload: c, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 200, sequence: 3}, {record: {topic: t, partition: 1, offset: -2, payload: d, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 200, sequence: 4}]}
-      - {call: [delayed, t, 0, 0, 2], returns: [{record: {topic: t, partition: 0, offset: -2, payload: b, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: [], id: x}}, due: 100, sequence: 2}, {record: {topic: t, partition: 1, offset: -2, payload: a, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 200, sequence: 1}]}
-      - {call: [delayed, t, 200, 1, 1], returns: [{record: {topic: t, partition: 0, offset: -2, payload: c, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 200, sequence: 3}]}
-      - {call: [delayed, t, 200, 3, 1000], returns: [{record: {topic: t, partition: 1, offset: -2, payload: d, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 200, sequence: 4}]}
-      - {call: [delayed, t, 200, 4, 1000], returns: []}
-      - {call: [delayed, t, 100, 2, 1000], returns: [{record: {topic: t, partition: 1, offset: -2, payload: a, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 200, sequence: 1}, {record: {topic: t, partition: 0, offset: -2, payload: c, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 200, sequence: 3}, {record: {topic: t, partition: 1, offset: -2, payload: d, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 200, sequence: 4}]}
-      - {call: [delayed, t, 100, 1, 1000], returns: [{record: {topic: t, partition: 0, offset: -2, payload: b, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: [], id: x}}, due: 100, sequence: 2}, {record: {topic: t, partition: 1, offset: -2, payload: a, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 200, sequence: 1}, {record: {topic: t, partition: 0, offset: -2, payload: c, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 200, sequence: 3}, {record: {topic: t, partition: 1, offset: -2, payload: d, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 200, sequence: 4}]}
-      - {call: [delayed, t, 150, 9, 1000], returns: [{record: {topic: t, partition: 1, offset: -2, payload: a, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 200, sequence: 1}, {record: {topic: t, partition: 0, offset: -2, payload: c, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 200, sequence: 3}, {record: {topic: t, partition: 1, offset: -2, payload: d, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 200, sequence: 4}]}
-      - {call: [delayed, t, 100, 4294967296, 1000], returns: [{record: {topic: t, partition: 1, offset: -2, payload: a, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 200, sequence: 1}, {record: {topic: t, partition: 0, offset: -2, payload: c, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 200, sequence: 3}, {record: {topic: t, partition: 1, offset: -2, payload: d, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 200, sequence: 4}]}
-      - {call: [delayed, t, 200, 9223372036854775807, 1000], returns: []}
+      - {call: [send, t, c, {time: 5, partition: 0, not_before: 10000000000200}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, d, {time: 5, partition: 1, not_before: 10000000000200}], returns: {partition: 1, offset: -2}}
+      - {call: [delayed, t, 0, 0, 1000], returns: [{record: {topic: t, partition: 0, offset: -2, payload: b, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: [], id: x}}, due: 10000000000100, sequence: 2}, {record: {topic: t, partition: 1, offset: -2, payload: a, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 10000000000200, sequence: 1}, {record: {topic: t, partition: 0, offset: -2, payload: c, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 10000000000200, sequence: 3}, {record: {topic: t, partition: 1, offset: -2, payload: d, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 10000000000200, sequence: 4}]}
+      - {call: [delayed, t, 0, 0, 2], returns: [{record: {topic: t, partition: 0, offset: -2, payload: b, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: [], id: x}}, due: 10000000000100, sequence: 2}, {record: {topic: t, partition: 1, offset: -2, payload: a, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 10000000000200, sequence: 1}]}
+      - {call: [delayed, t, 10000000000200, 1, 1], returns: [{record: {topic: t, partition: 0, offset: -2, payload: c, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 10000000000200, sequence: 3}]}
+      - {call: [delayed, t, 10000000000200, 3, 1000], returns: [{record: {topic: t, partition: 1, offset: -2, payload: d, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 10000000000200, sequence: 4}]}
+      - {call: [delayed, t, 10000000000200, 4, 1000], returns: []}
+      - {call: [delayed, t, 10000000000100, 2, 1000], returns: [{record: {topic: t, partition: 1, offset: -2, payload: a, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 10000000000200, sequence: 1}, {record: {topic: t, partition: 0, offset: -2, payload: c, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 10000000000200, sequence: 3}, {record: {topic: t, partition: 1, offset: -2, payload: d, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 10000000000200, sequence: 4}]}
+      - {call: [delayed, t, 10000000000100, 1, 1000], returns: [{record: {topic: t, partition: 0, offset: -2, payload: b, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: [], id: x}}, due: 10000000000100, sequence: 2}, {record: {topic: t, partition: 1, offset: -2, payload: a, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 10000000000200, sequence: 1}, {record: {topic: t, partition: 0, offset: -2, payload: c, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 10000000000200, sequence: 3}, {record: {topic: t, partition: 1, offset: -2, payload: d, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 10000000000200, sequence: 4}]}
+      - {call: [delayed, t, 10000000000150, 9, 1000], returns: [{record: {topic: t, partition: 1, offset: -2, payload: a, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 10000000000200, sequence: 1}, {record: {topic: t, partition: 0, offset: -2, payload: c, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 10000000000200, sequence: 3}, {record: {topic: t, partition: 1, offset: -2, payload: d, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 10000000000200, sequence: 4}]}
+      - {call: [delayed, t, 10000000000100, 4294967296, 1000], returns: [{record: {topic: t, partition: 1, offset: -2, payload: a, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 10000000000200, sequence: 1}, {record: {topic: t, partition: 0, offset: -2, payload: c, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 10000000000200, sequence: 3}, {record: {topic: t, partition: 1, offset: -2, payload: d, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 10000000000200, sequence: 4}]}
+      - {call: [delayed, t, 10000000000200, 9223372036854775807, 1000], returns: []}
       - {call: [delayed, t, 253402300799999, 0, 1000], returns: []}
 
   - id: delayed-refuses-wrong-places

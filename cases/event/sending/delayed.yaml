@@ -9,11 +9,11 @@ cases:
     steps:
       - {call: [create, t, 1], returns: true}
       - {call: [join, t, g, m], returns: [0]}
-      - {call: [send, t, a1, {time: 5, key: a, not_before: 100}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, a1, {time: 5, key: a, not_before: 10000000000100}], returns: {partition: 0, offset: -2}}
       - {call: [send, t, a2, {time: 5, key: a}], returns: {partition: 0, offset: 0}}
       - {call: [next_at, t, g, m, [], 64, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a2, attempt: 1, delivery: 1, attributes: {time: 5, key: a, headers: []}}]}}
-      - {call: [next_at, t, g, m, [[0, 1, ack, 0]], 64, 99], returns: {settled: [1], records: []}}
-      - {call: [next_at, t, g, m, [], 64, 100], returns: {settled: [], records: [{topic: t, partition: 0, offset: 1, payload: a1, attempt: 1, delivery: 2, attributes: {time: 5, key: a, headers: []}}]}}
+      - {call: [next_at, t, g, m, [[0, 1, ack, 0]], 64, 10000000000099], returns: {settled: [1], records: []}}
+      - {call: [next_at, t, g, m, [], 64, 10000000000100], returns: {settled: [], records: [{topic: t, partition: 0, offset: 1, payload: a1, attempt: 1, delivery: 2, attributes: {time: 5, key: a, headers: []}}]}}
       - {call: [next_at, t, g, m, [[0, 2, ack, 0]], 64, 253402300799999], returns: {settled: [1], records: []}}
 
   - id: delayed-record-keeps-its-headers

@@ -9,8 +9,8 @@ cases:
     steps:
       - {call: [create, t, 1], returns: true}
       - {call: [create, u, 1], returns: true}
-      - {call: [send, t, a, {time: 5, id: x, not_before: 100}], returns: {partition: 0, offset: -2}}
       - {call: [send, t, b, {time: 5, id: z}], returns: {partition: 0, offset: 0}}
+      - {call: [send, t, a, {time: 5, id: x, not_before: 100}], returns: {partition: 0, offset: -2}}
       - {call: [send, t, c, {time: 5, id: w, not_before: 10000000000000}], returns: {partition: 0, offset: -2}}
       - {call: [end_delay, t, x], returns: false}
       - {call: [end_delay, t, z], returns: false}

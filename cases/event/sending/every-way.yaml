@@ -134,12 +134,12 @@ cases:
       - {call: [send, t, a, {time: 5, id: x}], returns: {partition: 0, offset: 0}}
       - {call: [send, t, a, {time: 5, id: z}], returns: {partition: 0, offset: 1}}
       - {call: [send, t, a, {time: 5, id: w}], returns: {partition: 0, offset: 2}}
-      - {call: [send, t, b, {time: 5, id: x, not_before: 100, latest: false, timeout: 1}], returns: {partition: 0, offset: 0, duplicate: true}}
-      - {call: [send, t, b, {time: 5, id: x, not_before: 100, latest: true, timeout: 1}], returns: {partition: 0, offset: -2}}
-      - {call: [send_many, t, [{payload: b, time: 5, id: z, not_before: 100, latest: false}], {timeout: 1}], returns: [{partition: 0, offset: 1, duplicate: true}]}
-      - {call: [send_many, t, [{payload: b, time: 5, id: z, not_before: 100, latest: true}], {timeout: 1}], returns: [{partition: 0, offset: -2}]}
-      - {call: [send_many, t, [{payload: b, time: 5, id: w, not_before: 100, latest: false}], {timeout: 0}], returns: [{partition: 0, offset: 2, duplicate: true}]}
-      - {call: [send_many, t, [{payload: b, time: 5, id: w, not_before: 100, latest: true}], {timeout: 0}], returns: [{partition: 0, offset: -2}]}
+      - {call: [send, t, b, {time: 5, id: x, not_before: 10000000000100, latest: false, timeout: 1}], returns: {partition: 0, offset: 0, duplicate: true}}
+      - {call: [send, t, b, {time: 5, id: x, not_before: 10000000000100, latest: true, timeout: 1}], returns: {partition: 0, offset: -2}}
+      - {call: [send_many, t, [{payload: b, time: 5, id: z, not_before: 10000000000100, latest: false}], {timeout: 1}], returns: [{partition: 0, offset: 1, duplicate: true}]}
+      - {call: [send_many, t, [{payload: b, time: 5, id: z, not_before: 10000000000100, latest: true}], {timeout: 1}], returns: [{partition: 0, offset: -2}]}
+      - {call: [send_many, t, [{payload: b, time: 5, id: w, not_before: 10000000000100, latest: false}], {timeout: 0}], returns: [{partition: 0, offset: 2, duplicate: true}]}
+      - {call: [send_many, t, [{payload: b, time: 5, id: w, not_before: 10000000000100, latest: true}], {timeout: 0}], returns: [{partition: 0, offset: -2}]}
       - {call: [send, t, c, {time: 5, id: x, latest: true, timeout: 1}], returns: {partition: 0, offset: 3}}
       - {call: [send, t, c, {time: 5, id: x, latest: true}], returns: {partition: 0, offset: 4}}
       - {call: [send_many, t, [{payload: c, time: 5, id: z, latest: true}], {timeout: 1}], returns: [{partition: 0, offset: 5}]}

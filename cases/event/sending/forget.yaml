@@ -250,11 +250,11 @@ cases:
       - {call: [create, t, 1], returns: true}
       - {call: [send, t, a, {time: 5, id: w}], returns: {partition: 0, offset: 0}}
       - {call: [send, t, a, {time: 5, id: x}], returns: {partition: 0, offset: 1}}
-      - {call: [send, t, a, {time: 5, id: z, not_before: 100}], returns: {partition: 0, offset: -2}}
-      - {call: [send_many, t, [{payload: b, time: 5, id: w, not_before: 2000}, {payload: c, time: 5, id: x, not_before: 2000, latest: true}, {payload: d, time: 5, id: z, not_before: 2000, latest: true}, {payload: e, time: 5, id: x}], {timeout: 0}], returns: [{partition: 0, offset: 0, duplicate: true}, {partition: 0, offset: -2}, {partition: 0, offset: -2}, {partition: 0, offset: -2, duplicate: true}]}
-      - {call: [send_many, t, [{payload: f, time: 5, id: v}, {payload: f, time: 5, id: v, not_before: 2000, latest: true}], {timeout: 0}], raises: invalid_argument}
+      - {call: [send, t, a, {time: 5, id: z, not_before: 10000000000100}], returns: {partition: 0, offset: -2}}
+      - {call: [send_many, t, [{payload: b, time: 5, id: w, not_before: 10000000002000}, {payload: c, time: 5, id: x, not_before: 10000000002000, latest: true}, {payload: d, time: 5, id: z, not_before: 10000000002000, latest: true}, {payload: e, time: 5, id: x}], {timeout: 0}], returns: [{partition: 0, offset: 0, duplicate: true}, {partition: 0, offset: -2}, {partition: 0, offset: -2}, {partition: 0, offset: -2, duplicate: true}]}
+      - {call: [send_many, t, [{payload: f, time: 5, id: v}, {payload: f, time: 5, id: v, not_before: 10000000002000, latest: true}], {timeout: 0}], raises: invalid_argument}
       - {call: [send_many, t, [{payload: f, time: 5, latest: true}], {timeout: 0}], raises: invalid_argument}
-      - {call: [delayed, t, 0, 0, 1000], returns: [{record: {topic: t, partition: 0, offset: -2, payload: c, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: [], id: x}}, due: 2000, sequence: 1}, {record: {topic: t, partition: 0, offset: -2, payload: d, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: [], id: z}}, due: 2000, sequence: 2}]}
+      - {call: [delayed, t, 0, 0, 1000], returns: [{record: {topic: t, partition: 0, offset: -2, payload: c, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: [], id: x}}, due: 10000000002000, sequence: 1}, {record: {topic: t, partition: 0, offset: -2, payload: d, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: [], id: z}}, due: 10000000002000, sequence: 2}]}
       - {call: [cancel, t, x], returns: true}
       - {call: [send, t, g, {time: 5, id: x}], returns: {partition: 0, offset: 2}}
 

@@ -58,8 +58,8 @@ cases:
     new: [9]
     steps:
       - {call: [create, t, 2], returns: true}
-      - {call: [send_many, t, [{payload: a, time: 5, not_before: 200}, {payload: b, time: 5}, {payload: c, time: 5, not_before: 100}, {payload: d, time: 5, not_before: 200}, {payload: e, time: 5, delay: 0, not_before: 0, latest: false}], {timeout: 0}], returns: [{partition: 0, offset: -2}, {partition: 1, offset: 0}, {partition: 0, offset: -2}, {partition: 1, offset: -2}, {partition: 0, offset: 0}]}
-      - {call: [delayed, t, 0, 0, 1000], returns: [{record: {topic: t, partition: 0, offset: -2, payload: c, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 100, sequence: 2}, {record: {topic: t, partition: 0, offset: -2, payload: a, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 200, sequence: 1}, {record: {topic: t, partition: 1, offset: -2, payload: d, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 200, sequence: 3}]}
+      - {call: [send_many, t, [{payload: a, time: 5, not_before: 10000000000200}, {payload: b, time: 5}, {payload: c, time: 5, not_before: 10000000000100}, {payload: d, time: 5, not_before: 10000000000200}, {payload: e, time: 5, delay: 0, not_before: 0, latest: false}], {timeout: 0}], returns: [{partition: 0, offset: -2}, {partition: 1, offset: 0}, {partition: 0, offset: -2}, {partition: 1, offset: -2}, {partition: 0, offset: 0}]}
+      - {call: [delayed, t, 0, 0, 1000], returns: [{record: {topic: t, partition: 0, offset: -2, payload: c, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 10000000000100, sequence: 2}, {record: {topic: t, partition: 0, offset: -2, payload: a, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 10000000000200, sequence: 1}, {record: {topic: t, partition: 1, offset: -2, payload: d, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 10000000000200, sequence: 3}]}
 
   - id: batch-counts-delays-from-the-current-time
     spec: [EX-40]
@@ -114,9 +114,9 @@ cases:
     new: [1]
     steps:
       - {call: [create, t, 2], returns: true}
-      - {call: [send_many, t, [{payload: a, time: 5, partition: 0, not_before: 100}, {payload: a, time: 5, partition: 0, not_before: 100}], {timeout: 0}], raises: invalid_argument}
-      - {call: [send_many, t, [{payload: a, time: 5, not_before: 100}, {payload: a, time: 5, not_before: 100}, {payload: a, time: 5, not_before: 100}], {timeout: 0}], raises: invalid_argument}
-      - {call: [send_many, t, [{payload: a, time: 5, not_before: 100}, {payload: b, time: 5}, {payload: c, time: 5, partition: 0, not_before: 100}, {payload: d, time: 5}], {timeout: 0}], returns: [{partition: 1, offset: -2}, {partition: 0, offset: 0}, {partition: 0, offset: -2}, {partition: 1, offset: 0}]}
+      - {call: [send_many, t, [{payload: a, time: 5, partition: 0, not_before: 10000000000100}, {payload: a, time: 5, partition: 0, not_before: 10000000000100}], {timeout: 0}], raises: invalid_argument}
+      - {call: [send_many, t, [{payload: a, time: 5, not_before: 10000000000100}, {payload: a, time: 5, not_before: 10000000000100}, {payload: a, time: 5, not_before: 10000000000100}], {timeout: 0}], raises: invalid_argument}
+      - {call: [send_many, t, [{payload: a, time: 5, not_before: 10000000000100}, {payload: b, time: 5}, {payload: c, time: 5, partition: 0, not_before: 10000000000100}, {payload: d, time: 5}], {timeout: 0}], returns: [{partition: 1, offset: -2}, {partition: 0, offset: 0}, {partition: 0, offset: -2}, {partition: 1, offset: 0}]}
 
   - id: batch-with-a-delayed-record-never-waits
     spec: [EX-40]
@@ -124,13 +124,13 @@ cases:
     new: [1]
     steps:
       - {call: [create, t, 2], returns: true}
-      - {call: [send, t, a, {time: 5, id: x, partition: 0, not_before: 100}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, a, {time: 5, id: x, partition: 0, not_before: 10000000000100}], returns: {partition: 0, offset: -2}}
       - {call: [send, t, b, {time: 5, partition: 0}], returns: {partition: 0, offset: 0}}
-      - {call: [send_many, t, [{payload: c, time: 5, partition: 1}, {payload: d, time: 5, partition: 0, not_before: 100}], {timeout: 86400000}], raises: full}
-      - {call: [send_many, t, [{payload: c, time: 5, not_before: 100}, {payload: d, time: 5, not_before: 100}], {timeout: 86400000}], raises: full}
+      - {call: [send_many, t, [{payload: c, time: 5, partition: 1}, {payload: d, time: 5, partition: 0, not_before: 10000000000100}], {timeout: 86400000}], raises: full}
+      - {call: [send_many, t, [{payload: c, time: 5, not_before: 10000000000100}, {payload: d, time: 5, not_before: 10000000000100}], {timeout: 86400000}], raises: full}
       - {call: [send_many, t, [{payload: c, time: 5, partition: 0}, {payload: d, time: 5, partition: 1, delay: 60000}], {timeout: 86400000}], raises: full}
-      - {call: [send_many, t, [{payload: c, time: 5, partition: 0}, {payload: a, time: 5, id: x, not_before: 100}], {timeout: 86400000}], raises: full}
-      - {call: [delayed, t, 0, 0, 1000], returns: [{record: {topic: t, partition: 0, offset: -2, payload: a, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: [], id: x}}, due: 100, sequence: 1}]}
+      - {call: [send_many, t, [{payload: c, time: 5, partition: 0}, {payload: a, time: 5, id: x, not_before: 10000000000100}], {timeout: 86400000}], raises: full}
+      - {call: [delayed, t, 0, 0, 1000], returns: [{record: {topic: t, partition: 0, offset: -2, payload: a, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: [], id: x}}, due: 10000000000100, sequence: 1}]}
       - {call: [send, t, c, {time: 5}], returns: {partition: 1, offset: 0}}
 
   - id: batch-replaces-records
@@ -151,12 +151,12 @@ cases:
     new: [1]
     steps:
       - {call: [create, t, 1], returns: true}
-      - {call: [send, t, a, {time: 5, id: x, not_before: 100}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, a, {time: 5, id: x, not_before: 10000000000100}], returns: {partition: 0, offset: -2}}
       - {call: [send, t, b, {time: 5}], returns: {partition: 0, offset: 0}}
-      - {call: [send_many, t, [{payload: c, time: 5, id: x, not_before: 200, latest: true}, {payload: d, time: 5}], {timeout: 0}], raises: full}
-      - {call: [send_many, t, [{payload: c, time: 5, id: x}, {payload: d, time: 5, id: x, not_before: 200, latest: true}], {timeout: 0}], raises: invalid_argument}
-      - {call: [send_many, t, [{payload: c, time: 5, id: z}, {payload: d, time: 5, id: z, not_before: 200, latest: true}], {timeout: 0}], raises: invalid_argument}
-      - {call: [delayed, t, 0, 0, 1000], returns: [{record: {topic: t, partition: 0, offset: -2, payload: a, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: [], id: x}}, due: 100, sequence: 1}]}
+      - {call: [send_many, t, [{payload: c, time: 5, id: x, not_before: 10000000000200, latest: true}, {payload: d, time: 5}], {timeout: 0}], raises: full}
+      - {call: [send_many, t, [{payload: c, time: 5, id: x}, {payload: d, time: 5, id: x, not_before: 10000000000200, latest: true}], {timeout: 0}], raises: invalid_argument}
+      - {call: [send_many, t, [{payload: c, time: 5, id: z}, {payload: d, time: 5, id: z, not_before: 10000000000200, latest: true}], {timeout: 0}], raises: invalid_argument}
+      - {call: [delayed, t, 0, 0, 1000], returns: [{record: {topic: t, partition: 0, offset: -2, payload: a, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: [], id: x}}, due: 10000000000100, sequence: 1}]}
 
   - id: batch-replaces-in-a-full-broker
     spec: [EX-40, EX-38]

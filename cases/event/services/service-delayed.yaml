@@ -72,3 +72,33 @@ cases:
       - {call: [consume, l, t, g, [], {timeout: 1}], returns: null}
       - {call: [close], returns: null}
       - {call: [log, 1], returns: ["records were not handled: 2"]}
+
+  - id: service-handles-a-due-record-before-a-later-send
+    spec: [SV-01, EX-28]
+    why: the only worker is busy when the charge is due, and the refund is sent
+    new: [9]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [send, t, slow, {time: 5, key: bob}], returns: {partition: 0, offset: 0}}
+      - {call: [serve, s, t, g, [{match: slow, do: [[gate, x]]}], {order: key}], returns: null}
+      - {call: [reached, x, 1], returns: null}
+      - {call: [send, t, charge, {time: 5, key: ann, not_before: 100}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, refund, {time: 5, key: ann}], returns: {partition: 0, offset: 2}}
+      - {call: [open, x], returns: null}
+      - {call: [drain, s, null], returns: null}
+      - {call: [handled, s], returns: [[0, 0, slow, 1], [0, 1, charge, 1], [0, 2, refund, 1]]}
+
+  - id: send-that-has-waited-goes-behind-a-due-record
+    spec: [SV-01, EX-17, EX-28]
+    why: the call that makes room takes no record, so it has not published the due one
+    new: [1]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join, t, g, m], returns: [0]}
+      - {call: [publish, t, 0, first], returns: 0}
+      - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: first}]}
+      - {call: [send, t, charge, {time: 5, not_before: 100}], returns: {partition: 0, offset: -2}}
+      - {call: [start, [note, sent, [send, t, refund, {time: 5, timeout: 60000}]]], returns: null}
+      - {call: [ack, t, g, m, 0, 0], returns: true}
+      - {call: [notes, sent, 1], returns: [[send, {partition: 0, offset: -2}]]}
+      - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 1, payload: charge}]}

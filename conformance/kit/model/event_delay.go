@@ -95,11 +95,23 @@ func (t *EventTopic) makeDue(isChosen func(placedDelayed) bool) (n int64) {
 	return n
 }
 
+func (p *EventPartition) hasDue(now int64) bool { return len(p.Delayed) > 0 && p.Delayed[0].Due <= now }
+
+// catchUp publishes due records before a send, and leaves room for this number of records (EX-28).
+func (e *Event) catchUp(topic *EventTopic, p int, records int64) {
+	var published work
+	partition := topic.Partitions[p]
+	for partition.hasDue(Now) && !published.isEnough() && e.occupied(topic, p)+records < e.Capacity {
+		published.add(partition.Delayed[0].EventRecord)
+		e.publishDelayed(topic, p)
+	}
+}
+
 // publishDue publishes the records that are due, as far as one call does (EX-28).
 func (e *Event) publishDue(topic *EventTopic, now int64) {
 	for p, partition := range topic.Partitions {
 		var published work
-		for len(partition.Delayed) > 0 && partition.Delayed[0].Due <= now && !published.isEnough() {
+		for partition.hasDue(now) && !published.isEnough() {
 			if atCapacity(e, topic, p) {
 				partition.Overdue = true
 				break

@@ -109,11 +109,18 @@ func (e *Event) send(c eventCall) (any, error) {
 		topic.Turn = (c.partition + 1) % len(topic.Partitions)
 	}
 	topic.forgetForLatest(c)
+	if c.due == 0 {
+		e.catchUp(topic, c.partition, 1)
+	}
 	return e.store(topic, c).value(false), nil
 }
 
 // store publishes or delays the record of a send that has a partition.
 func (e *Event) store(t *EventTopic, c eventCall) EventReceipt {
+	if c.due == 0 && t.Partitions[c.partition].hasDue(Now) { // the records swap their places (EX-28)
+		e.publishDelayed(t, c.partition)
+		c.due = Now
+	}
 	e.evictHistory()
 	if c.due > 0 {
 		t.delay(c.partition, c.record())

@@ -109,6 +109,8 @@ func (e *Event) sendMany(c eventCall) (any, error) {
 		return nil, &NoRoom{fmt.Sprintf("topic %s, for %d records", c.topic, len(fresh))}
 	}
 	topic.forgetForLatest(fresh...)
+	forLog := slices.DeleteFunc(fresh, func(r eventCall) bool { return r.due > 0 })
+	hasCaughtUp := map[int]bool{} // by partition
 	results := []any{}
 	for _, r := range c.batch {
 		if first, duplicate := e.firstSend(topic, r); duplicate {
@@ -120,6 +122,10 @@ func (e *Event) sendMany(c eventCall) (any, error) {
 			r.partition = e.choose(topic, "", func(_ *EventTopic, p int) bool { return free.of(r)[p] > 0 })
 			free.of(r)[r.partition]--
 			topic.Turn = (r.partition + 1) % len(topic.Partitions)
+		}
+		if r.due == 0 && !hasCaughtUp[r.partition] {
+			e.catchUp(topic, r.partition, int64(len(forLog)))
+			hasCaughtUp[r.partition] = true
 		}
 		results = append(results, e.store(topic, r).value(false))
 	}

@@ -99,7 +99,7 @@ func (s *Sender) sendLatest(old *replacement) (base.Receipt, error) {
 		return base.Receipt{}, err
 	}
 	t.replace(old)
-	return t.publishAt(t.takeTurn(s.partition, &r), s.record, s.id), nil
+	return t.publishAt(t.takeTurn(s.partition, &r), s.record, s.id, 1), nil
 }
 
 // freedForLatest returns the replaced records whose bytes a record with Latest and without a delay may use. It returns
@@ -163,12 +163,18 @@ func (s *Sender) send() bool {
 	if s.partition == anyPartition {
 		t.turn = partition + 1
 	}
-	s.receipt[0] = t.publishAt(partition, s.record, s.id)
+	s.receipt[0] = t.publishAt(partition, s.record, s.id, 1)
 	return true
 }
 
-// publishAt publishes a sender's record in a partition that has room. The id may be zero.
-func (t *topicState) publishAt(partition int, record stored.Record, id stored.IDHash) base.Receipt {
+// publishAt publishes a sender's record in a partition that has room. The id may be zero. records is the number of
+// the sender's records, or 0 if the sender has a record in this partition already.
+func (t *topicState) publishAt(partition int, record stored.Record, id stored.IDHash, records int) base.Receipt {
+	if t.delays != nil {
+		if receipt, isQueued := t.queueBehindDue(partition, record, id, records); isQueued {
+			return receipt
+		}
+	}
 	t.account.budget.evictHistory()
 	receipt := base.Receipt{Partition: partition, Offset: t.partitions[partition].append(record)}
 	if !id.IsZero() {

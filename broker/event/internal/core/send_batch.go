@@ -261,6 +261,7 @@ func (t *topicState) publishBatch(b *sendBatch, inLog, inDelays *room) {
 	if b.receipts == nil {
 		b.receipts = make([]base.Receipt, len(b.records))
 	}
+	var entered uint64 // the partitions whose logs have got a record of the batch
 	for i, record := range b.records {
 		switch partition := b.partitions[i]; {
 		case partition == knownDuplicate:
@@ -272,7 +273,13 @@ func (t *topicState) publishBatch(b *sendBatch, inLog, inDelays *room) {
 		case b.isDelayed(i):
 			b.receipts[i] = t.delay(t.takeTurn(partition, inDelays), record, b.id(i), b.timings[i])
 		default:
-			b.receipts[i] = t.publishAt(t.takeTurn(partition, inLog), record, b.id(i))
+			partition = t.takeTurn(partition, inLog)
+			records := b.need.records
+			if entered&base.Bit(partition) != 0 {
+				records = 0
+			}
+			entered |= base.Bit(partition)
+			b.receipts[i] = t.publishAt(partition, record, b.id(i), records)
 		}
 	}
 	*b = sendBatch{receipts: b.receipts, needsLease: b.needsLease, isPaused: b.isPaused}

@@ -54,8 +54,7 @@ public final class SendOptions {
     }
 
     /**
-     * Delays the record by at most 3,650 days. Until it is due and a worker asks for records, later records overtake
-     * it, even with the same key.
+     * Delays the record by at most 3,650 days. Until it is due, later records overtake it, even with the same key.
      *
      * <p>{@code send} returns the offset {@link EventBroker#DELAYED}, or throws {@link FullException} if the partition
      * has {@code capacityPerPartition} delayed records. The default, zero, means no delay.

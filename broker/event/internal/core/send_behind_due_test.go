@@ -1,0 +1,42 @@
+package core
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/block"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+)
+
+// withDueRecord returns a replica whose only record is due.
+func withDueRecord(t *testing.T, level codec.Level) *replica {
+	r := newMixedReplica(t, 4, 1)
+	r.level = level
+	r.sendLater(3000)
+	r.now = 3000
+	return r
+}
+
+// EX-28
+func TestSend_OvertakesADueRecordOnlyInAReplay(t *testing.T) {
+	assert.EqualValues(t, 0, withDueRecord(t, codec.DueFirst-1).sendWith(base.SendOptions{}).Position.Offset)
+	assert.EqualValues(t, 1, withDueRecord(t, codec.DueFirst).sendWith(base.SendOptions{}).Position.Offset)
+}
+
+// FI-10
+func TestSend_DoesNotWaitForADamagedDueRecord(t *testing.T) {
+	r := withDueRecord(t, codec.Latest)
+	r.call(1, func() { r.Quarantine(BlockUse{Topic: "t"}) })
+	assert.EqualValues(t, 0, r.sendWith(base.SendOptions{}).Position.Offset)
+}
+
+// FI-06
+func TestSend_MovesNoDueRecordAfterAFullDisk(t *testing.T) {
+	r := withDueRecord(t, codec.Latest)
+	r.call(1, func() { block.Must(new(block.Must(r.Broker.Topic("t"))).Publish(0, "retained")) })
+	r.HoldMoves(r.Replicated.call.Time)
+	assert.EqualValues(t, base.Delayed, r.sendWith(base.SendOptions{}).Position.Offset)
+	assert.Equal(t, 2, r.topic.delays.len())
+}
