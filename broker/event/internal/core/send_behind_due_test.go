@@ -2,9 +2,12 @@ package core
 
 import (
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
+	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
@@ -39,4 +42,21 @@ func TestSend_MovesNoDueRecordAfterAFullDisk(t *testing.T) {
 	r.HoldMoves(r.Replicated.call.Time)
 	assert.EqualValues(t, base.Delayed, r.sendWith(base.SendOptions{}).Position.Offset)
 	assert.Equal(t, 2, r.topic.delays.len())
+}
+
+// SV-41
+func TestRunnable_EndsAfterASendThatIsQueued(t *testing.T) {
+	var b Broker
+	require.NoError(t, b.Init(1, broker.Options{}))
+	block.Must(b.Create("t", 1))
+	topic := block.Must(b.Topic("t"))
+	for _, o := range []base.SendOptions{{NotBefore: time.UnixMilli(1)}, {}} {
+		receipt, _, err := topic.StartSend("a", &o)
+		require.NoError(t, err)
+		require.EqualValues(t, base.Delayed, receipt.Offset)
+	}
+	c := block.Must(topic.Consumer("g", "m"))
+	block.Must(c.Join(1))
+	_, ends := c.Runnable(0)
+	assert.Equal(t, []int64{2}, ends)
 }

@@ -9,18 +9,23 @@ import (
 
 // Runnable returns the member's records in flight and, for each partition, those that it could take next, which have no
 // delivery (SV-41). If there are none, but a back-off ends within the horizon, one record without an attempt stands for
-// that. It also returns the next offset of each partition. The broker must be in memory.
+// that. It also returns, for each partition, an offset above all records that were sent without a delay. The broker
+// must be in memory.
 func (c *Consumer) Runnable(horizon time.Duration) (records []base.ConsumerRecord, ends []int64) {
 	t, m, err := c.lockMember(nil)
 	if err != nil {
 		return nil, nil
 	}
 	defer t.mu.Unlock()
+	now := t.broker.now()
 	for i := range t.partitions {
-		ends = append(ends, t.partitions[i].end())
+		end := t.partitions[i].end()
+		if t.hasDue(i, now) { // sends that have returned may queue among the delayed records
+			end += int64(t.delays.partitions[i].count)
+		}
+		ends = append(ends, end)
 	}
 	m.group.ensureDeliveries()
-	now := t.broker.now()
 	if m.group.keys != nil {
 		records = m.group.keys.runnable(m)
 	} else {
