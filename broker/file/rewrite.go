@@ -18,12 +18,11 @@ func (r *rewriter) rewrite(c *client) error {
 		if before == 0 || before == r.stuck || c.isPinned() { // a backup keeps the old blocks in use
 			return nil
 		}
-		stored := c.local.machine.Stored()
 		if err := runSteps(func() error { return c.checkpoint(c.newSaver(), false) }, c.catchUpLocked); err != nil {
 			return err
 		}
 		r.stuck = 0
-		if c.waste() == before && c.local.machine.Stored() >= stored { // two samples may show the same waste
+		if c.waste() == before {
 			r.stuck = before
 		}
 		c.written.raise()

@@ -66,9 +66,9 @@ func TestRewrite_AQuietFileShrinks(t *testing.T) {
 	}
 }
 
-// The blocks are alike, so the samples before and after a round often show the same waste.
+// FI-15
 func TestRewrite_ShortDeadLettersDoNotKeepLongOnes(t *testing.T) {
-	const blocks, blockSize = 2000, 8 << 10
+	const blocks, blockSize = 500, 8 << 10
 	tuned := small(&fakeDisk{})
 	tuned.block = blockSize
 	tuned.room = 1 << 20

@@ -27,6 +27,18 @@ func readEnd(ends string, i int) int {
 	return int(binary.LittleEndian.Uint32([]byte(ends[ItemOverhead*i:][:ItemOverhead])))
 }
 
+// AddFreed returns the freed bytes of a block after it has lost an item of this length. The block still needs the
+// rest of its size. isWhole says that it has lost no item before.
+//
+// A block that has lost items and has 0 freed bytes is uncounted: an earlier level or a salvage has removed the items.
+// It stays uncounted, because a part of the sum would pass for the whole sum.
+func AddFreed(freed int, isWhole bool, item int) int {
+	if freed == 0 && !isWhole {
+		return 0
+	}
+	return freed + item + ItemOverhead
+}
+
 // Must returns the value. If err is not nil, it ends the call with a panic of type [remote.BlockError].
 func Must[T any](value T, err error) T {
 	if err != nil {

@@ -46,7 +46,7 @@ func (p *Plan) read(from remote.BlockReader, parts []part) bool {
 // block from the plan, and calls [Plan.Spend]. The answer for a block never changes.
 func (p *Plan) Thins(b remote.Block) bool { return p.begin(b, true) }
 
-// begin enforces the limit by the bytes that were copied, because the survey has only estimated them.
+// begin enforces the limit by the bytes that were copied, because the survey may have expected fewer.
 func (p *Plan) begin(b remote.Block, isSparse bool) bool {
 	if p == nil {
 		return false

@@ -11,7 +11,10 @@ import (
 type Queue struct {
 	First, End int64
 	Blocks     []Span // the first block may begin before First
-	Freed      int    // bytes of the first block's records before First; only a budget or a history counts them
+
+	// Freed has the bytes of the first block's items before First; see [Queue.FreeFirst]. In a partition's log, it has
+	// the bytes that the limits count for these records, and only a budget or a history keeps it up to date.
+	Freed int
 }
 
 // A Span is a block of a [Queue].
@@ -56,6 +59,9 @@ func (q *Queue) At(from remote.BlockReader, number int64) (string, error) {
 	return Item(content, s.Count, int(number-s.First)), nil
 }
 
+// FreeFirst precedes the removal of the first item, which has this length; see [AddFreed]. It is not for a log.
+func (q *Queue) FreeFirst(item int) { q.Freed = AddFreed(q.Freed, q.First == q.Blocks[0].First, item) }
+
 // DropBefore removes the items before this number.
 func (q *Queue) DropBefore(number int64) {
 	q.First = number
@@ -75,12 +81,11 @@ func (q *Queue) Extend(w *Writer, count int, appendItem func(dst []byte, i int) 
 		kept = kept[:last]
 	}
 	extended := Queue{First: q.First, End: q.End + int64(count), Blocks: make([]Span, 0, len(kept)+1)}
-	if len(kept) > 0 {
-		extended.Freed = q.Freed
-	}
 	if len(kept) > 0 && w.Plan.Thins(kept[0].Block) {
 		extended.Blocks = append(extended.Blocks, q.thinFirst(w)...)
 		kept = kept[1:]
+	} else if len(kept) > 0 {
+		extended.Freed = q.Freed
 	}
 	for _, s := range kept {
 		s.Block = w.Keep(s.Block)

@@ -83,6 +83,9 @@ func (d *delays) addNew(partition int, record stored.Record, id stored.IDHash, w
 func (d *delays) remove(record *delayedRecord) (wasFirst bool) {
 	q := &d.partitions[record.partition]
 	wasFirst = q.isFirst(record)
+	if record.run != nil && d.replicated.countsFreedBytes() {
+		record.run.Free(record.index, record.Record)
+	}
 	q.remove(d.replicated.blockReader(), record)
 	d.byID.remove(record)
 	d.count--

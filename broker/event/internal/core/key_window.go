@@ -366,6 +366,9 @@ func (w *window) popBacklog(e *entry) {
 		e.record = stored.Record{}
 		e.Stored = stored.Locate(q, q.First, stored.NumberedItem)
 		e.Stored.ID = first.Record.IDHint()
+		if w.replicated.countsFreedBytes() {
+			q.FreeFirst(first.ItemLen())
+		}
 		q.DropBefore(q.First + 1)
 		return
 	}

@@ -76,7 +76,7 @@ func (b *Broker) removeDeadLetters(
 		return 0, nil
 	}
 	d := g.deliveries
-	removed := d.deadOnDisk.Remove(t.replicated.blockReader(), deliveries)
+	removed := d.deadOnDisk.Remove(t.replicated.blockReader(), deliveries, t.replicated.countsFreedBytes())
 	for _, listed := range d.dead.remove(deliveries) {
 		removed = append(removed, listed.Record)
 	}

@@ -122,6 +122,9 @@ func (d *deliveryState) dropRedelivery(from *partition) (offset int64, size int)
 	size = base.BudgetSize(&first)
 	p := &d.progress[partition]
 	p.redeliveries[0] = base.ConsumerRecord{} // frees the payload, or is the placeholder of the next redelivery
+	if d.deadOnDisk.Redeliveries(partition) > 0 && from.topic.replicated.countsFreedBytes() {
+		d.deadOnDisk.FreeRedelivery(from.useBlocks(0), partition)
+	}
 	if !d.deadOnDisk.DropRedelivery(partition, size) {
 		p.redeliveries = p.redeliveries[1:]
 	}

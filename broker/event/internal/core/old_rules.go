@@ -100,4 +100,6 @@ func (r *Replicated) keepsUnsettled() bool { return r.hasLevel(codec.UnsettledSt
 
 func (r *Replicated) sendsBehindDue() bool { return r.hasLevel(codec.DueFirst) }
 
+func (r *Replicated) countsFreedBytes() bool { return r.hasLevel(codec.NeededBytes) }
+
 func (r *Replicated) countsDuplicates() bool { return r.hasLevel(codec.Duplicates) }

@@ -2,7 +2,7 @@ package core
 
 import "github.com/eventbroker/eventbroker/broker/event/internal/block"
 
-// Survey adds all blocks in use to the survey. A cluster reads none, and a file a small sample.
+// Survey adds all blocks in use to the survey. It reads none.
 func (r *Replicated) Survey(s *block.Survey) {
 	for _, t := range r.Broker.topics.all() {
 		records := 0 // as in snapshot's keptCount
@@ -32,9 +32,6 @@ func (r *Replicated) Survey(s *block.Survey) {
 		if t.ids != nil {
 			t.ids.Survey(s, int64(records))
 		}
-	}
-	if r.isFile() {
-		s.Measure(32) // few blocks, because each checkpoint reads them under the write lock
 	}
 }
 

@@ -44,6 +44,7 @@ func (r *Replicated) RestoreFile(file *stored.File) {
 		t.useLogBlocks(blocks.Records)
 		for name, deadLetters := range blocks.Letters {
 			t.groups[name].deliveries.deadOnDisk = deadLetters
+			r.Estimate.AddLoadedDeadLetters(deadLetters)
 		}
 		t.account.countDeadLetters(int(blocks.OfLetters - t.account.usage.deadLetters))
 		t.account.count(int(blocks.Bytes - t.account.usage.all))

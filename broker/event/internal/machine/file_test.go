@@ -215,6 +215,9 @@ func TestFileMachine_AgreesWithOneThatNeverSaves(t *testing.T) {
 				require.Equal(t, usageIn(snapshot), usageOf(machines[0]), "seed %d, step %d: %+v", seed, step, c)
 			}
 			if r.IntN(20) == 0 {
+				for _, m := range machines {
+					requireExactCounts(t, m, blocks, "after a call or a replay")
+				}
 				blocks.next = map[int64]string{}
 				blocks.small = oneOf(r, 0, 128, blocks.complete)
 				state := block.Must(machines[caller].Save(codec.Latest, blocks))

@@ -19,7 +19,7 @@ var _ remote.Paged = (*stateMachine)(nil)
 func (m *stateMachine) WriteBlocks(
 	level codec.Level, from remote.BlockReader, to remote.BlockWriter, rewrite remote.Rewrite,
 ) []byte {
-	plan := m.planOrdered(rewrite, to)
+	plan := m.planOrdered(level, rewrite, to)
 	file := m.core.SnapshotFile()
 	block.Must(0, m.Resume(level, from, nil))
 	snapshot.WriteBlocks(file, &block.Writer{From: from, To: to, Plan: plan}, level)

@@ -11,13 +11,14 @@ import (
 // The limits of a file's rewrite, which holds the write lock. Each checkpoint writes and loads the whole state, so a
 // large state raises the limits. Otherwise ten times the failing records would cost a hundred times the work.
 const (
-	readBlocks   = 64 // that a checkpoint measures, and that it rewrites
+	readBlocks   = 64 // that a checkpoint rewrites
 	readStates   = 8  // raises readBlocks to this many times the size of the state
 	copiedBlocks = 4  // a checkpoint copies the size of this many blocks, or the size of the state
 )
 
-func (m *stateMachine) survey(blockSize int64) *block.Survey {
+func (m *stateMachine) survey(level codec.Level, blockSize int64) *block.Survey {
 	s := block.NewSurvey(m.blocks, blockSize)
+	s.IgnoresSizes = level < codec.NeededBytes
 	m.core.Survey(s)
 	return s
 }
@@ -26,7 +27,7 @@ func (m *stateMachine) SparsePages(level codec.Level, blockSize int64) (pages []
 	if level < codec.Rewrites {
 		return nil
 	}
-	if sparse, isWorthIt := m.survey(blockSize).SparsePages(); isWorthIt {
+	if sparse, isWorthIt := m.survey(level, blockSize).SparsePages(); isWorthIt {
 		for _, p := range sparse {
 			pages = append(pages, p.SparsePage)
 		}
@@ -35,12 +36,12 @@ func (m *stateMachine) SparsePages(level codec.Level, blockSize int64) (pages []
 }
 
 // planOrdered returns the plan of a cluster's checkpoint, or nil.
-func (m *stateMachine) planOrdered(order remote.Rewrite, to remote.BlockWriter) *block.Plan {
+func (m *stateMachine) planOrdered(level codec.Level, order remote.Rewrite, to remote.BlockWriter) *block.Plan {
 	if len(order.Pages) == 0 {
 		return nil
 	}
 	blockSize, _ := to.Sizes()
-	sparse, _ := m.survey(blockSize).SparsePages()
+	sparse, _ := m.survey(level, blockSize).SparsePages()
 	sparse = slices.DeleteFunc(sparse, func(p block.Page) bool { return !slices.Contains(order.Pages, p.Number) })
 	return block.NewPlan(m.blocks, sparse, len(order.Pages), order.MaxBytes)
 }
@@ -51,13 +52,11 @@ func (m *fileMachine) plan(level codec.Level, to remote.BlockWriter) *block.Plan
 	if level < codec.Rewrites || small == 0 { // the disk is full
 		return nil
 	}
-	s := m.survey(blockSize)
-	if _, isWorthIt := s.SparsePages(); !isWorthIt {
+	sparse, isWorthIt := m.survey(level, blockSize).SparsePages()
+	if !isWorthIt {
 		return nil
 	}
 	state := int64(m.loadedSize)
-	s.Measure(max(readBlocks, readStates*state/blockSize))
-	sparse, _ := s.SparsePages() // the first verdict holds, because two samples count the unseen waste twice
 	pages := 0
 	for left := readStates * state; left > 0 && pages < len(sparse); pages++ {
 		left -= sparse[pages].Size

@@ -2,6 +2,7 @@ package machine_test
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"maps"
 	"math/rand/v2"
@@ -22,8 +23,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// One replica rewrites every sparse block, and the other makes checkpoints of level 7.
-// No call and no backup may show the difference.
+// One replica rewrites every sparse block, and the other none. No call and no backup may show the difference.
 func TestRewrite_ChangesNoResult(t *testing.T) {
 	seeds := uint64(3)
 	if testing.Short() {
@@ -67,6 +67,7 @@ func TestRewrite_ChangesNoResult(t *testing.T) {
 				rest := m.WriteBlocks(codec.Latest, b, b, rewrite)
 				b.blocks = b.next
 				require.NoError(t, m.Resume(codec.Latest, b, rest))
+				requireExactCounts(t, m, b, at)
 				require.NoError(t, m.Stream(codec.Latest, b, m.State(codec.Latest), &backups[i]))
 			}
 			require.Equal(t, backups[0].Bytes(), backups[1].Bytes(), at)
@@ -124,7 +125,7 @@ func (f *sparseFile) load(state []byte) {
 func (f *sparseFile) call(c protocol.Call, value any) {
 	c.Topic = "t"
 	if slices.Contains([]string{"join_with", "next", "discard", "redeliver", "pause"}, c.Op) {
-		c.Group = "g"
+		c.Group = cmp.Or(c.Group, "g")
 		c.Member = "m"
 	}
 	got := f.machine.Try(remote.Entry{Session: 1, Time: f.now, Level: f.level, Call: f.level.Append(nil, &c)}).Result
@@ -191,7 +192,7 @@ func (f *sparseFile) settle() (total int) {
 		before := f.count
 		copied := max(4*sparseBlock, f.state)
 		f.checkpoint()
-		require.LessOrEqual(f.t, f.reads, 64+16*100, "reads")
+		require.LessOrEqual(f.t, f.reads, 16*100, "reads")
 		written := 0
 		for offset := before + 1; offset <= f.count; offset++ {
 			written += len(f.blocks[offset])
@@ -331,7 +332,7 @@ func TestRewrite_ShrinksTheBlocksOfAnEarlierLevel(t *testing.T) {
 			require.Greater(t, f.size(), limit)
 			require.Nil(t, f.machine.SparsePages(f.level, sparseBlock))
 
-			f.level = codec.Rewrites
+			f.level = codec.Latest
 			f.settle()
 			assert.Less(t, f.size(), limit)
 			assert.True(t, bytes.Equal(want, f.backup()))
@@ -339,29 +340,14 @@ func TestRewrite_ShrinksTheBlocksOfAnEarlierLevel(t *testing.T) {
 	}
 }
 
-// Only a sample of the blocks is read, and it must stand for the others.
 func TestRewrite_FindsLongRemovedItemsBesideABacklog(t *testing.T) {
 	f := newSparseFile(t)
 	f.removeLongLetters("discard", sparseBlock)
 	f.send(1000, sparseBlock, plain)
 	before := f.size()
-	f.level = codec.Rewrites
+	f.level = codec.Latest
 	f.settle()
 	assert.Less(t, f.size(), before-150*sparseBlock)
-}
-
-func TestRewrite_ReadsLittleAndCopiesNothingIfShortItemsAreRemoved(t *testing.T) {
-	for long, maxReads := range map[int]int{sparseBlock: 64, 5 * sparseBlock: 0} {
-		f := newSparseFile(t)
-		f.level = codec.Latest
-		f.sendMixed(long, func(i int) base.SendOptions { return base.SendOptions{ID: fmt.Sprint(i), Delay: time.Hour} })
-		for i := 1; i < mixedRecords; i += 4 {
-			f.call(protocol.Call{Op: "cancel", ID: fmt.Sprint(i)}, nil)
-		}
-		f.reads = 0
-		assert.Nil(t, f.machine.SparsePages(f.level, sparseBlock))
-		assert.LessOrEqual(t, f.reads, maxReads)
-	}
 }
 
 func TestRewrite_WorkGrowsLinearlyWithTheFailingRecords(t *testing.T) {
@@ -370,14 +356,14 @@ func TestRewrite_WorkGrowsLinearlyWithTheFailingRecords(t *testing.T) {
 		f.send(4*failing, 200, plain)
 		f.work(failEvery(4))
 		f.checkpoint()
-		f.level = codec.Rewrites
+		f.level = codec.Latest
 		return f.settle()
 	}
 	assert.Less(t, written(10_000), 15*written(1000))
 }
 
-// All replicas of a level must rewrite the same pages, also those of a release that measures no block.
-func TestRewrite_AReplicaJudgesByTheNumberOfItems(t *testing.T) {
+// Replicas of 0.6.0 apply the same log, and must rewrite the same pages.
+func TestRewrite_ALogOfLevel8JudgesByTheNumberOfItems(t *testing.T) {
 	for _, long := range []int{sparseBlock, 5 * sparseBlock} {
 		f := newSparseFile(t)
 		f.removeLongLetters("discard", long)
@@ -432,14 +418,14 @@ func TestRewrite_KeepsAForgottenIDHidden(t *testing.T) {
 	sparseScenes["ids that outlive their window in a backlog"](f)
 	f.call(protocol.Call{Op: "forget", ID: "2500"}, nil)
 	f.checkpoint()
-	f.level = codec.Rewrites
+	f.level = codec.Latest
 	f.settle()
 	var sent base.Sent
 	f.call(protocol.Call{Op: "send", Send: new(withID(2500))}, &sent)
 	assert.Zero(t, sent.Duplicates())
 }
 
-// The survey counts dead letters, and expects too few bytes if the long ones are left.
+// The survey of uncounted blocks expects too few bytes if the long dead letters are left.
 func TestRewrite_LimitsTheBytesThatItReallyCopies(t *testing.T) {
 	f := newSparseFile(t)
 	for i := range 1000 {
@@ -454,7 +440,7 @@ func TestRewrite_LimitsTheBytesThatItReallyCopies(t *testing.T) {
 	}
 	f.checkpoint()
 	f.call(discard, nil)
-	f.level = codec.Rewrites
+	f.level = codec.Latest
 	require.NotNil(t, f.machine.SparsePages(f.level, sparseBlock))
 	f.settle()
 }
@@ -467,7 +453,7 @@ func TestRewrite_PassesDamagedBlocks(t *testing.T) {
 			f.checkpoint()
 			want := f.backup()
 			before := f.size()
-			f.level = codec.Rewrites
+			f.level = codec.Latest
 			f.damaged = map[int64]bool{}
 			for offset := range f.blocks {
 				f.damaged[offset] = offset%3 == 0

@@ -316,6 +316,7 @@ func (s *salvager) salvageRun(old stored.Run, partition int) stored.Run {
 	run.Firsts = nil
 	run.Cancelled = nil
 	run.Gaps = 0
+	run.Freed = nil // the blocks have new numbers
 	if run.Len() > 0 {
 		run.Next = run.Read(s.from, records.First).Time
 	}

@@ -201,6 +201,7 @@ func (s *salvager) replaceEntry(e *stored.Entry, later []stored.Entry) bool {
 		}
 		if q := e.Shelved; q != nil && q.Len() > 0 {
 			e.State.Stored = stored.Locate(q, q.First, stored.NumberedItem)
+			q.FreeFirst(first.ItemLen())
 			q.DropBefore(q.First + 1)
 		} else {
 			e.Record = first.Record

@@ -39,6 +39,7 @@ func NewStreamed(file *stored.File, from remote.BlockReader) *Streamed {
 			for i := range q.Runs {
 				q.Runs[i].Cancelled = slices.Clone(q.Runs[i].Cancelled)
 				q.Runs[i].Firsts = slices.Clone(q.Runs[i].Firsts)
+				q.Runs[i].Freed = maps.Clone(q.Runs[i].Freed)
 			}
 		}
 	}

@@ -76,7 +76,7 @@ func (e EncodedDeadLetter) Before(other EncodedDeadLetter) bool {
 }
 
 // DeadLetterBlocks are the dead letters of a group that are in blocks. All methods accept nil, except
-// Redelivery. Those that read a block fail like [block.Must].
+// Redelivery and FreeRedelivery. Those that read a block fail like [block.Must].
 type DeadLetterBlocks struct {
 	// Dead has the dead letters that are older than those in memory.
 	Dead []DeadLetterBlock
@@ -98,6 +98,8 @@ type DeadLetterBlock struct {
 	// Filter is the block with the result of [NewFilter] for the ids of the items. It is empty if no item has an id,
 	// and nil if that is unknown.
 	Filter *remote.Block `level:"6"`
+
+	Freed int `level:"9"` // the bytes of the removed items; see [block.AddFreed]
 }
 
 // Items yields the dead letters that are not removed, with their indexes in the block.
@@ -282,8 +284,8 @@ func (d *DeadLetterBlocks) DeliveriesWithID(from remote.BlockReader, id string, 
 }
 
 // Remove removes the dead letters with these delivery numbers, and returns them in the order in which they were
-// added. It writes nothing, so it also works on a full disk.
-func (d *DeadLetterBlocks) Remove(from remote.BlockReader, deliveries []int64) []base.ConsumerRecord {
+// added. It writes nothing, so it also works on a full disk. counts says whether it sets [DeadLetterBlock.Freed].
+func (d *DeadLetterBlocks) Remove(from remote.BlockReader, deliveries []int64, counts bool) []base.ConsumerRecord {
 	if d == nil {
 		return nil
 	}
@@ -296,9 +298,13 @@ func (d *DeadLetterBlocks) Remove(from remote.BlockReader, deliveries []int64) [
 		}
 		for indexes := b.find(from, deliveries); indexes != ""; indexes = indexes[numberBytes:] {
 			i := int(decodeNumber(indexes))
-			record := decodeDeadLetter(mustReadDeadLetters(readItem(from, b.Block, b.Count, i, 0))).Record
+			item := mustReadDeadLetters(readItem(from, b.Block, b.Count, i, 0))
+			record := decodeDeadLetter(item).Record
 			removed = append(removed, record)
 			d.Bytes -= base.BudgetSize(&record)
+			if counts {
+				b.Freed = block.AddFreed(b.Freed, b.Left == b.Count, len(item))
+			}
 			b.remove(i)
 		}
 	}
@@ -327,6 +333,12 @@ func (d *DeadLetterBlocks) LocateRedelivery(partition int) *Location {
 	}
 	q := d.Offered[partition]
 	return Locate(q, q.First, DeadLetterItem)
+}
+
+// FreeRedelivery precedes DropRedelivery, and counts the bytes of the first redelivery as freed.
+func (d *DeadLetterBlocks) FreeRedelivery(from remote.BlockReader, partition int) {
+	q := d.Offered[partition]
+	q.FreeFirst(len(mustReadDeadLetters(readQueued(from, q, q.First, 0))))
 }
 
 // DropRedelivery removes the partition's first redelivery, which has this size, if the blocks have it. It reports

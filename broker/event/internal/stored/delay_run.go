@@ -28,6 +28,8 @@ type Run struct {
 	// So a call needs only its record's block. The list ends with the last block, and may begin with
 	// blocks that are gone. It is empty in a run from a lower level, or from which a salvage has removed a block.
 	Firsts []byte `level:"6"`
+
+	Freed map[int64]int `level:"9"` // number of a block's first item => its result of [block.AddFreed], unless that is 0
 }
 
 const dueTimeBytes = 2 * numberBytes
@@ -66,6 +68,33 @@ func (r *Run) IsCancelled(number int64) bool {
 	return len(r.Cancelled) > 0 && r.Cancelled[number/8]&(1<<(number%8)) != 0
 }
 
+// leftIn returns the number of the block's records that the run still has.
+func (r *Run) leftIn(s *block.Span) int64 {
+	first := max(s.First, r.Records.First)
+	if r.Gaps == 0 {
+		return s.End() - first
+	}
+	return s.End() - first - int64(countBits(r.Cancelled, first, s.End()))
+}
+
+// Free precedes the removal of the record with this number in the run, and counts its bytes as freed.
+func (r *Run) Free(number int64, record Record) {
+	s := r.Records.SpanOf(number)
+	freed, isCounted := r.Freed[s.First]
+	isWhole := !isCounted && r.leftIn(s) == int64(s.Count)
+	r.setFreed(s.First, block.AddFreed(freed, isWhole, dueTimeBytes+lengthBytes+len(record.Text)))
+}
+
+func (r *Run) setFreed(first int64, freed int) {
+	if freed == 0 {
+		return
+	}
+	if r.Freed == nil {
+		r.Freed = map[int64]int{}
+	}
+	r.Freed[first] = freed
+}
+
 // Remove removes the record with this number in the run. It fails like [block.Must].
 func (r *Run) Remove(from remote.BlockReader, number int64) {
 	if number == r.Records.First {
@@ -74,6 +103,9 @@ func (r *Run) Remove(from remote.BlockReader, number int64) {
 			r.Next = r.TimeOf(from, next)
 		}
 		r.Gaps -= int(next - number - 1)
+		for blocks := r.Records.Blocks; len(blocks) > 0 && blocks[0].End() <= next; blocks = blocks[1:] {
+			delete(r.Freed, blocks[0].First)
+		}
 		r.Records.DropBefore(next)
 		return
 	}

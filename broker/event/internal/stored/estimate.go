@@ -27,6 +27,7 @@ const (
 	memberBytes     = 26                  // the rest of a [MemberState]
 	redeliveryBytes = 48                  // the id of a redelivery
 	sessionBytes    = 32                  // a [Session] with its key
+	freedBytes      = 5                   // a result of [block.AddFreed], or the number of its block
 	incidentBytes   = 16                  // an element of [Incidents], and the lengths of its lists
 
 	// IDOverhead is the most bytes that an [ID] takes in a run, with its part of the filter.
@@ -34,14 +35,14 @@ const (
 )
 
 // AddLoaded counts by how much a loaded state can grow without a call that needs disk: numbers and times get
-// longer, each window gets an entry and each partition a segment, groups pause, and delayed records are cancelled.
+// longer, each window gets an entry and each partition a segment, groups pause, and delayed records are removed.
 func (e *Estimate) AddLoaded(state *State) {
 	e.Growth += int64(numberBytes * len(state.Sessions))
 	for _, t := range state.Topics {
 		if t.IDs != nil {
 			e.Growth += numberBytes // for the count of duplicates
-			e.addCancellations(t.Delays)
 		}
+		e.addRemovedDelays(&t)
 		if t.History != nil {
 			e.AddSegments(len(t.Partitions) + 1)
 		}
@@ -61,16 +62,30 @@ func (e *Estimate) AddLoaded(state *State) {
 	}
 }
 
-// addCancellations counts the bits of [Run.Cancelled]. d may be nil.
-func (e *Estimate) addCancellations(d *Delays) {
-	if d == nil {
+// addRemovedDelays counts [Run.Freed], and the bits of [Run.Cancelled] for the runs with ids.
+func (e *Estimate) addRemovedDelays(t *Topic) {
+	if t.Delays == nil {
 		return
 	}
-	for _, q := range d.Partitions {
+	for _, q := range t.Delays.Partitions {
 		for _, run := range q.Runs {
+			e.Growth += int64(2 * freedBytes * len(run.Records.Blocks))
 			if run.High != 0 && len(run.Cancelled) == 0 {
 				e.Growth += run.cancelledBytes()
 			}
+		}
+	}
+}
+
+// AddLoadedDeadLetters is AddLoaded for the blocks of a group, which grow when dead letters are removed. d may be nil.
+func (e *Estimate) AddLoadedDeadLetters(d *DeadLetterBlocks) {
+	if d == nil {
+		return
+	}
+	for i := range d.Dead {
+		e.Growth += freedBytes
+		if len(d.Dead[i].Removed) == 0 {
+			e.Growth += int64(d.Dead[i].Count/8 + numberBytes)
 		}
 	}
 }

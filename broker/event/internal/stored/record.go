@@ -174,6 +174,9 @@ func (n Numbered) AppendItem(dst []byte) []byte {
 	return n.Record.AppendItem(appendNumber(dst, n.Number))
 }
 
+// ItemLen returns the length of the record's item.
+func (n Numbered) ItemLen() int { return numberBytes + lengthBytes + len(n.Record.Text) }
+
 func decodeNumbered(item string) Numbered {
 	return Numbered{Number: decodeNumber(item), Record: decodeRecord(item[numberBytes:])}
 }

@@ -25,6 +25,7 @@ func (b *RunBuilder) AddOld(index int, at remote.Block) {
 	if index == 0 {
 		b.run.Records.First = first + shift
 	}
+	b.run.setFreed(span.First+shift, b.old.Freed[span.First])
 	b.addSpan(at, span.Count)
 	if len(b.old.Firsts) > 0 {
 		b.run.Firsts = append(b.run.Firsts, b.old.firstOf(index)...)

@@ -23,7 +23,7 @@ func (d *DeadLetterBlocks) Survey(s *block.Survey) {
 		if b.Left == b.Count {
 			s.AddWhole(b.Block)
 		} else {
-			s.AddItems(b.Block, int64(b.Left), b.Count, b.isLeft, true)
+			s.AddItems(b.Block, int64(b.Left), b.Count, b.Freed, true)
 		}
 		if b.Filter != nil {
 			s.AddWhole(*b.Filter)
@@ -36,15 +36,12 @@ func (d *DeadLetterBlocks) Survey(s *block.Survey) {
 
 // Survey adds the delayed records.
 func (r *Run) Survey(s *block.Survey) {
-	if r.Gaps == 0 {
-		s.AddQueue(&r.Records, true)
-		return
-	}
-	for _, span := range r.Records.Blocks {
-		first := max(span.First, r.Records.First)
-		left := span.End() - first - int64(countBits(r.Cancelled, first, span.End()))
-		isLeft := func(i int) bool { return span.First+int64(i) >= first && !r.IsCancelled(span.First+int64(i)) }
-		s.AddItems(span.Block, left, span.Count, isLeft, true)
+	for i, span := range r.Records.Blocks {
+		if i > 0 && r.Gaps == 0 {
+			s.AddWhole(span.Block)
+		} else {
+			s.AddItems(span.Block, r.leftIn(&span), span.Count, r.Freed[span.First], true)
+		}
 	}
 }
 
