@@ -112,7 +112,8 @@ type machineQuerier struct {
 	now           time.Time
 }
 
-func (q machineQuerier) Query(_ context.Context, call []byte) ([]byte, error) {
+func (q machineQuerier) Query(_ context.Context, call []byte) (_ []byte, err error) {
+	defer remote.CatchBlockError(&err)
 	result := q.machine.Query(q.now, codec.Latest, call)
 	if result.Error != nil {
 		return nil, result.Error
