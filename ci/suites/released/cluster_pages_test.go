@@ -10,8 +10,6 @@ import (
 
 	"github.com/nats-io/nats.go"
 	"github.com/stretchr/testify/require"
-
-	"github.com/eventbroker/eventbroker/conformance/kit/natstest"
 )
 
 const (
@@ -19,6 +17,7 @@ const (
 	stockRecords     = 800 // of testdata/client
 )
 
+// The backlog of a release without pages moves into pages.
 func TestCluster_Pages(t *testing.T) {
 	t.Parallel()
 	releases := releaseTrees(t)
@@ -27,53 +26,23 @@ func TestCluster_Pages(t *testing.T) {
 	}
 	old := buildCluster(t, releases[slices.Index(releaseNames(t), lastWithoutPages)])
 	today := buildCluster(t, todaysTree(t))
-	t.Run("conversion", func(t *testing.T) { newClusterRig(t).convert(old, today) })
-	t.Run("deleted snapshots", func(t *testing.T) { newClusterRig(t).replaceSnapshots(old, today) })
-}
-
-// replaceSnapshots requires that a running replica has all records as long as only old clients have connected.
-func (r *clusterRig) replaceSnapshots(old, today clusterPrograms) {
-	first := r.replica(today)
-	r.output(old, "fill")
-	want := r.output(old, "dump")
-	r.load(old, "a")
-	r.awaitSnapshots()
-	js, disconnect := r.operator()
-	defer disconnect()
-	require.NoError(r.t, js.DeleteStream("EBS_shop"))
-	require.Zero(r.t, r.exitCode(r.start(today.replica, "--server", r.servers.URL(), "--name", "shop", "--create")))
-	r.awaitSnapshots()
-	first.Kill()
-	r.replica(today)
-	require.Equal(r.t, want, r.output(old, "dump"))
-	r.stop(r.clients[0])
-}
-
-// convert upgrades the replicas of a backlog, which then moves into pages while an old client goes on.
-func (r *clusterRig) convert(old, today clusterPrograms) {
-	replicas := []*natstest.Process{r.replica(old), r.replica(old)}
+	r := newClusterRig(t)
+	replica := r.replica(old)
 	r.output(old, "fill")
 	r.output(old, "stock")
 	want := r.output(old, "dump")
-	r.load(old, "a")
-	for i, replaced := range replicas {
-		replicas[i] = r.replica(today)
-		r.stop(replaced)
-		r.awaitProgress()
-	}
-	require.Zero(r.t, r.stockInPages(), "the way back must stay open until a new client connects")
+	r.stop(replica)
 
-	require.Equal(r.t, want, r.output(today, "dump"))
+	replica = r.replica(today)
+	require.Equal(t, want, r.output(today, "dump"))
 	r.await("the backlog in pages", func() bool { return r.stockInPages() == stockRecords })
+	r.load(today, "a")
 	r.awaitSnapshots()
-	for _, replica := range replicas {
-		require.True(r.t, replica.Running())
-		replica.Kill()
-	}
+	replica.Kill()
 	r.replica(today)
 	r.awaitProgress()
-	require.Equal(r.t, want, r.output(old, "dump"))
-	r.output(old, "drain")
+	require.Equal(t, want, r.output(today, "dump"))
+	r.output(today, "drain")
 	r.stop(r.clients[0])
 }
 

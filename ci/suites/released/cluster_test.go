@@ -17,26 +17,33 @@ import (
 )
 
 // clusterPrograms has the paths of the replica and of testdata/client in one version.
-type clusterPrograms struct{ replica, client string }
+type clusterPrograms struct {
+	replica, client string
+	level           int
+}
+
+// upgradeStep is in each error for a client that is too old.
+const upgradeStep = "upgrade this command or library to version"
 
 // lastWithDeadLetters is the last release whose event broker has the method DeadLetters.
 const lastWithDeadLetters = "a5c96e7"
 
-// buildCluster builds both programs. Without flags, it shares the replica with other tests.
-func buildCluster(t *testing.T, tr tree, flags ...string) clusterPrograms {
+// buildCluster builds both programs. It shares the replica with other tests.
+func buildCluster(t *testing.T, tr tree) clusterPrograms {
 	folder, letters := todaysTree(t).path("ci/suites/released/testdata/client")+"/", "failures.go"
 	names := releaseNames(t)
 	if slices.Contains(names[:slices.Index(names, lastWithDeadLetters)+1], tr.name) {
 		letters = "dead_letters.go"
 	}
-	client, err := compileGo(t, tr, slices.Concat(flags, []string{folder + "main.go", folder + letters})...)
+	client, err := compileGo(t, tr, folder+"main.go", folder+letters)
 	require.NoError(t, err)
-	if len(flags) == 0 {
-		return clusterPrograms{tr.build(t, replicaFolder), client}
-	}
-	return clusterPrograms{tr.buildAlone(t, "./"+replicaFolder, flags...), client}
+	return clusterPrograms{tr.build(t, replicaFolder), client, levelOf(t, tr)}
 }
 
+// isServed reports whether today's replicas serve the client: it must have the level of the last release.
+func (p clusterPrograms) isServed(t *testing.T) bool { return p.level >= levelOf(t, lastRelease(t)) }
+
+// CL-04
 func TestCluster(t *testing.T) {
 	t.Parallel()
 	releases := releaseTrees(t)
@@ -62,35 +69,22 @@ func TestCluster(t *testing.T) {
 		if release != lastRelease(t) && !everyWay() {
 			continue
 		}
-		old, raised := buildCluster(t, release), levelOf(t, todaysTree(t)) > level
-		for name, test := range map[string]func(*clusterRig){
+		old := buildCluster(t, release)
+		tests := map[string]func(*clusterRig){
 			"store without snapshots": func(r *clusterRig) { r.openStore(old, today, false) },
 			"store with snapshots":    func(r *clusterRig) { r.openStore(old, today, true) },
-			"upgrade":                 func(r *clusterRig) { r.upgrade(old, today, raised) },
-		} {
+		}
+		if old.isServed(t) {
+			tests["upgrade"] = func(r *clusterRig) { r.upgrade(old, today) }
+			tests["command"] = func(r *clusterRig) { r.useOldCommand(release.build(r.t, commandFolder), old, today) }
+		} else {
+			tests["running client"] = func(r *clusterRig) { r.refuseRunningClient(old, today) }
+		}
+		for name, test := range tests {
 			t.Run(release.name+"/"+name, func(t *testing.T) {
 				t.Parallel()
 				test(newClusterRig(t))
 			})
-		}
-	}
-}
-
-// Code that uses the latest level instead of the client's level fails only if the two differ in fields.
-func TestCluster_NextLevel(t *testing.T) {
-	t.Parallel()
-	releases := releaseTrees(t)
-	if !everyWay() {
-		t.Skip("only with ci/released --all, because it compiles the cluster and its tests again")
-	}
-	overlay := "-overlay=" + nextLevel(t)
-	output := todaysTree(t).run(t, "go", "test", overlay, "-vet=off", "-v", "-run=^TestReleased(Log|PagedLogs)$", "./broker/cluster")
-	assert.Contains(t, output, "--- PASS: TestReleasedLog")
-	assert.Contains(t, output, "--- PASS: TestReleasedPagedLogs")
-	next := buildCluster(t, todaysTree(t), overlay)
-	for _, release := range releases {
-		if release.has("broker/cluster") {
-			t.Run(release.name, func(t *testing.T) { newClusterRig(t).upgrade(buildCluster(t, release), next, true) })
 		}
 	}
 }
@@ -116,11 +110,51 @@ func (r *clusterRig) openStore(old, today clusterPrograms, snapshots bool) {
 	require.NoError(r.t, r.servers.Ready())
 	assert.Equal(r.t, snapshots, strings.Contains(r.replica(today).Output(), "loaded a snapshot"))
 	assert.Equal(r.t, want, r.output(today, "dump"))
-	assert.Equal(r.t, want, r.output(old, "dump"))
+	if old.isServed(r.t) {
+		assert.Equal(r.t, want, r.output(old, "dump"))
+	} else {
+		r.requireTooOld(r.start(old.client, r.servers.URL(), "dump"))
+	}
+}
+
+func (r *clusterRig) requireTooOld(p *natstest.Process) {
+	require.NotZero(r.t, r.exitCode(p))
+	require.Contains(r.t, p.Output(), upgradeStep)
+}
+
+// refuseRunningClient replaces the replica, although a client that is too old still sends and handles records.
+func (r *clusterRig) refuseRunningClient(old, today clusterPrograms) {
+	replica := r.replica(old)
+	r.load(old, "a")
+	r.stop(replica)
+	r.replica(today)
+	r.requireTooOld(r.clients[0])
+}
+
+// useOldCommand lets the command of a release work on today's replica. Once a client has raised the level, the command
+// cannot copy the state.
+func (r *clusterRig) useOldCommand(command string, old, today clusterPrograms) {
+	address := r.servers.URL() + "/shop"
+	backUp := func() *natstest.Process {
+		return r.start(command, "backup", address, filepath.Join(r.t.TempDir(), "shop.backup"))
+	}
+	check := func() *natstest.Process { return r.start(command, "check", address) }
+	r.replica(today)
+	r.output(old, "fill")
+	require.Zero(r.t, r.exitCode(backUp()))
+	require.Zero(r.t, r.exitCode(check()))
+
+	r.output(today, "dump")
+	assert.Contains(r.t, todaysTree(r.t).run(r.t, command, "status", address, "--json"), `"billing"`)
+	if today.level > old.level {
+		r.requireTooOld(backUp())
+		r.requireTooOld(check())
+	}
 }
 
 // upgrade follows "Upgrade without stopping" in the guide, while clients send and handle records.
-func (r *clusterRig) upgrade(old, next clusterPrograms, raisesLevel bool) {
+func (r *clusterRig) upgrade(old, next clusterPrograms) {
+	raisesLevel := next.level > old.level
 	first, second := r.replica(old), r.replica(old)
 	r.load(old, "a")
 	r.load(old, "b")

@@ -11,8 +11,10 @@
 //   - Pub-sub's files give the same content and answers.
 //   - The adapters for dramatiq and Watermill handle the stored messages.
 //   - The kit reads its reports, lists of known failures and baselines.
-//   - A cluster of the last release, or with --all of each release, is upgraded after a kill, and under load. With --all,
-//     it is also upgraded to a made-up next level, and a backlog of d0a62878 moves into pages.
+//   - A cluster of the last release, or with --all of each release, opens after a kill. With --all, a backlog of
+//     d0a62878 moves into pages.
+//   - A cluster of the last release is upgraded under load. With --all, the clients of both versions share a group
+//     meanwhile, and the clients of the releases with a lower level are refused.
 //   - This version and a made-up next level share a file. With --all, the next level opens the samples.
 //   - During an upgrade, the last release's worker, check and salvage work beside this version, until the level rises.
 //
