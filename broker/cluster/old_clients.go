@@ -1,8 +1,8 @@
 package cluster
 
-// A replica serves the clients of the last release, [codec.OldestClient], so that a cluster can be upgraded without a
-// stop. Their level chooses only the encoding of their requests and answers. It refuses them nothing but a copy of a
-// state that their level cannot hold.
+// A replica also serves the clients of the last release, [codec.OldestClient], so that a cluster can be upgraded
+// without a stop. Once a newer client has raised the log, their level chooses only the encoding. They then get no copy
+// of the state, because their level cannot hold it. This code names no level, so a release only raises OldestClient.
 
 import (
 	"errors"
@@ -18,11 +18,11 @@ const upgradeStep = "upgrade this command or library to version " + version.Numb
 var (
 	errTooOld = &broker.ArgumentError{
 		Argument: "client",
-		Reason:   "is too old for this cluster, whose replicas serve only the release before theirs; " + upgradeStep,
+		Reason:   "is too old for the replicas of this cluster; " + upgradeStep,
 	}
 	errTooOldForState = &broker.ArgumentError{
 		Argument: "client",
-		Reason:   "is too old to back up, copy or check this cluster, because a newer client has connected; " + upgradeStep,
+		Reason:   "is too old to back up, copy or check a cluster that newer clients use; " + upgradeStep,
 	}
 )
 

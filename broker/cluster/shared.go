@@ -46,8 +46,8 @@ func (s *shared) position() uint64 {
 // took to arrive. The local clock only measures, because it may differ from the log's clock.
 func (s *shared) now() time.Time { return s.state.Time.Add(time.Since(s.applied)) }
 
-// ownLevel returns the level of the entries and calls that a replica makes without a client. It is the level of the log,
-// because a higher one would stop the replicas of the last release. But no replica writes below [codec.OldestClient].
+// ownLevel returns the level of the entries and calls that a replica makes without a client. It is the level of the
+// log, because a higher one would stop the replicas of the last release, but at least [codec.OldestClient].
 func (s *shared) ownLevel() codec.Level { return max(s.state.Level, codec.OldestClient) }
 
 func (s *shared) setTick(afterLastEntry time.Duration) {

@@ -48,8 +48,8 @@ type Report struct {
 	Message *Contents `json:"message"`
 	// Clients counts the connections that were using the cluster of a salvage. The target lacks their later calls.
 	Clients int `json:"clients,omitempty"`
-	// Server is the NATS server whose copy of the pages Check has read. It is empty if there is only one copy, if
-	// another server has become the leader meanwhile, or if the replica is older than 0.5.0.
+	// Server is the NATS server whose copy of the pages Check has read. It is empty if there is only one copy, or if
+	// another server has become the leader meanwhile.
 	Server string `json:"server,omitempty"`
 }
 

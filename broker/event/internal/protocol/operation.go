@@ -154,7 +154,8 @@ func define(level codec.Level, name string, kind Kind, effect effectRule) *Opera
 	return op
 }
 
-// through ends the operation with this level. It then serves only replays, and the clients of the last release.
+// through ends the operation with this level. Clients use it until [codec.OldestClient] is above that level. After that
+// it stays for replays, and for the recorded answers of the samples.
 func (op *Operation) through(last codec.Level) *Operation {
 	op.last = last
 	return op
