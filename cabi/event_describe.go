@@ -4,7 +4,6 @@ package main
 import "C"
 
 import (
-	"slices"
 	"time"
 	"unsafe"
 
@@ -41,20 +40,6 @@ func (w *wordWriter) addGroupPartition(p *event.GroupPartition) {
 	inFlight, _ := boolResult(p.InFlight, nil)
 	w.addNullable(p.Owner)
 	w.addNumbers(p.Committed, int64(p.Lag), int64(p.Attempts), int64(p.DeadLetters), inFlight, milliseconds(p.Since))
-}
-
-//export shim_go_event_details
-func shim_go_event_details(handle C.uint64_t, topic string, buf unsafe.Pointer, room C.int64_t) C.int64_t {
-	return call(handle, func(b *event.Broker) (int64, error) {
-		d, err := b.Details(topic)
-		var w wordWriter
-		w.addNumbers(int64(d.Delayed), milliseconds(d.NextDue), int64(len(d.Groups)))
-		for _, g := range d.Groups {
-			w.addText(g.Name)
-			w.addNumbers(int64(slices.Index(orders, g.Order)), int64(g.InFlight), int64(g.Retrying), int64(g.HeldBack))
-		}
-		return putBytes(buf, room, w.bytes, err)
-	})
 }
 
 // milliseconds returns the milliseconds since 1970, or 0 for the zero time.

@@ -194,7 +194,7 @@ var fieldOf = map[string]string{
 	"committed":        "The offset of the first record that the group has not acknowledged.",
 	"lag":              "The number of records that the group has not acknowledged.",
 	"dead_letters":     "The number of dead letters in the list.",
-	"in_flight":        "Whether a record is in flight. In details, the number of such records.",
+	"in_flight":        "Whether a record is in flight. In inspect, the number of such records.",
 	"retrying":         "The number of records that are not settled and have a failed attempt.",
 	"held_back":        "The number of records that wait behind another one with their key.",
 	"delayed":          "The number of delayed records.",

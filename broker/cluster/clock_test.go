@@ -23,6 +23,6 @@ func TestClock_SetBackStretchesNoWait(t *testing.T) {
 		w.skew.Store(0)
 		assert.Equal(t, "delay", w.await(b, "t", "m").Payload)
 		assert.InDelta(t, 2*time.Minute, time.Since(began), float64(2*time.Second))
-		assert.WithinDuration(t, began.Add(time.Hour+time.Minute), must(b.Details("t")).NextDue, time.Millisecond)
+		assert.WithinDuration(t, began.Add(time.Hour+time.Minute), must(b.Inspect("t")).NextDue, time.Millisecond)
 	})
 }

@@ -32,7 +32,7 @@ func TestDelayed_ComeOnTimeAfterASnapshot(t *testing.T) {
 					w.restart(i)
 					<-w.replicas[i].Load().Ready()
 				}
-				assert.Equal(t, 5-minutes, must(b.Details("t")).Delayed)
+				assert.Equal(t, 5-minutes, must(b.Inspect("t")).Delayed)
 				r := w.await(b, "t", "m")
 				due := began.Add(time.Duration(minutes) * time.Minute)
 				assert.Equal(t, strconv.Itoa(minutes), r.Payload)

@@ -179,7 +179,7 @@ func entriesPerRecord(t *testing.T, order event.Order, delay time.Duration) (ent
 			}
 		}
 		w.mu.Unlock()
-		require.Zero(t, must(b.Details("t")).Delayed)
+		require.Zero(t, must(b.Inspect("t")).Delayed)
 		for _, p := range group(b).Partitions {
 			require.Zero(t, p.Lag)
 		}

@@ -81,7 +81,6 @@ func useEveryList(t *testing.T, b *event.Broker, check func(error)) (got []strin
 	must(b.Leave("t", "g", "m")) // a join lifts a quarantine
 	check(errorOf(b.JoinWith("t", "g", "m", byKey)))
 	check(errorOf(b.InspectAll()))
-	check(errorOf(b.Details("t")))
 	check(errorOf(b.Pending("t", "g", 9)))
 	check(errorOf(b.Peek("t", "g", 0, 0, 9)))
 	check(errorOf(b.FailuresAfter("t", "g", 0, 9)))

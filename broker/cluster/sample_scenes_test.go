@@ -142,7 +142,7 @@ func (s *sampleWorker) step(ctx context.Context, n int) {
 		_, _ = s.Redeliver("t", s.group, numbers[:len(numbers)/2])
 		_, _ = s.Discard("t", s.group, numbers[len(numbers)/2:len(numbers)*3/4])
 	default:
-		_, _ = s.Details("t")
+		_, _ = s.Describe("t")
 	}
 }
 

@@ -59,9 +59,8 @@ func TestBrokerAgreesWithTheModelAtTheLimits(t *testing.T) {
 			for range 3 + load.records/64 {
 				both("next_at", "t", "g", "m", []any{}, int64(64), int64(1))
 				both("describe", "t")
-				both("details", "t")
+				both("inspect", "t")
 			}
-			both("inspect", "t")
 			both("pending", "t", "g", int64(MaxPage))
 			both("peek", "t", "g", int64(0), int64(1), int64(MaxPage))
 		})

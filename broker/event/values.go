@@ -194,22 +194,6 @@ type GroupDescription = base.GroupDescription
 //	Since       time.Time // when Next returned that record; zero if another call did
 type GroupPartition = base.GroupPartition
 
-// TopicDetails are the facts about a topic that a [TopicDescription] does not have. Its fields are:
-//
-//	Delayed int            // number of delayed records
-//	NextDue time.Time      // when the earliest is due; zero if no record is delayed
-//	Groups  []GroupDetails // sorted by name
-type TopicDetails = base.TopicDetails
-
-// GroupDetails count the records that a group is working on. Its fields are:
-//
-//	Name     string
-//	Order    Order
-//	InFlight int
-//	Retrying int // not settled, and with a failed attempt
-//	HeldBack int // behind an earlier record of their key; 0 in order of partitions
-type GroupDetails = base.GroupDetails
-
 // A Retention has the limits of a history; see [Broker.Retain]. A limit of 0 is none, but the zero Retention keeps
 // nothing. Its fields are:
 //

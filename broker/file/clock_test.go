@@ -116,21 +116,21 @@ func TestClock_AJumpAheadUndoesAStepBack(t *testing.T) {
 		b := openTuned(t, path, Options{}, small(&fakeDisk{}))
 		must(b.Create("t", 1))
 		must(b.Send(t.Context(), "t", "x", event.SendOptions{Delay: time.Hour}))
-		due = must(b.Details("t")).NextDue
+		due = must(b.Inspect("t")).NextDue
 	})
 	bubble.Test(t, func(t *testing.T) {
 		var warnings bytes.Buffer
 		b, c := connect(t, path, Options{Logger: logTo(&warnings)}, small(&fakeDisk{}))
 		other, d := connect(t, path, Options{Logger: logTo(&warnings)}, small(&fakeDisk{}))
-		assert.Equal(t, due.Add(-month), must(b.Details("t")).NextDue)
+		assert.Equal(t, due.Add(-month), must(b.Inspect("t")).NextDue)
 		assert.Contains(t, warnings.String(), "the clock was set")
 		for _, jump := range []time.Duration{month / 2, month} {
 			time.Sleep(jump)
 			c.skew -= jump.Milliseconds()
 			d.skew -= jump.Milliseconds()
-			must(b.Details("t"))
+			must(b.Inspect("t"))
 			must(other.Create(fmt.Sprint(jump.Hours()), 1))
-			assert.Equal(t, due.Add(jump-month), must(other.Details("t")).NextDue)
+			assert.Equal(t, due.Add(jump-month), must(other.Inspect("t")).NextDue)
 		}
 	})
 }

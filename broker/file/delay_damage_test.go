@@ -76,7 +76,7 @@ func TestDamagedDelayedRecords_TheOthersCanBeCancelledReplacedAndListed(t *testi
 			assert.True(t, must(b.Cancel("t", r.ID)), r.ID)
 		}
 	}
-	details := must(openQuietly(t, path).Details("t"))
-	assert.Equal(t, perBlock-1, details.Delayed)
-	assert.Equal(t, records[51].NotBefore.UnixMilli(), details.NextDue.UnixMilli())
+	status := must(openQuietly(t, path).Inspect("t"))
+	assert.Equal(t, perBlock-1, status.Delayed)
+	assert.Equal(t, records[51].NotBefore.UnixMilli(), status.NextDue.UnixMilli())
 }

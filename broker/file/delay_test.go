@@ -26,7 +26,7 @@ func TestDelayed_ComeOnTimeAfterKills(t *testing.T) {
 			b, c := connect(t, path, Options{}, small(&fakeDisk{}))
 			must(b.Create("t", 2))
 			must(b.JoinWith("t", "g", "m", event.Rules{Order: order}))
-			require.Equal(t, len(due), must(b.Details("t")).Delayed)
+			require.Equal(t, len(due), must(b.Inspect("t")).Delayed)
 			for ; turn < 10 && sent < 30*(turn+1); sent++ {
 				payload := strconv.Itoa(sent)
 				due[payload] = now.Add(time.Duration(1+random.IntN(50)) * time.Millisecond)

@@ -251,7 +251,7 @@ func TestSalvage_AfterAGapKeepsARecordWhoseIDCameAgain(t *testing.T) {
 	}, "noodle")
 	must(salvageTo(path, path+".new"))
 	assert.Equal(t, []string{"first", "second"}, payloadsOf(t, path+".new"))
-	assert.Zero(t, must(openQuietly(t, path+".new").Details("t")).Delayed)
+	assert.Zero(t, must(openQuietly(t, path+".new").Inspect("t")).Delayed)
 }
 
 // MV-06. After a gap, the topic keeps the first record, and so remembers its id.
@@ -266,7 +266,7 @@ func TestSalvage_AfterAGapKeepsAReplacementWhoseIDCameAgain(t *testing.T) {
 		require.NoError(t, c.advanceHeader(c.lockedUntil(t.Context())))
 	}, "noodle")
 	must(salvageTo(path, path+".new"))
-	assert.Equal(t, 1, must(openQuietly(t, path+".new").Details("t")).Delayed)
+	assert.Equal(t, 1, must(openQuietly(t, path+".new").Inspect("t")).Delayed)
 }
 
 // FI-03. The sender takes the answer as proof that the record is stored.

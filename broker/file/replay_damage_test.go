@@ -92,7 +92,7 @@ func TestDamage_OfABlockThatTheJournalHasRead(t *testing.T) {
 
 			late, lateClient := connect(t, path, test.options, longJournal())
 			for _, topic := range []string{"t", "other"} {
-				assert.Equal(t, must(worker.Details(topic)), must(late.Details(topic)))
+				assert.Equal(t, must(worker.Inspect(topic)), must(late.Inspect(topic)))
 			}
 			kill(late, lateClient)
 			kill(worker, c)

@@ -68,7 +68,7 @@ func TestReplay_OfCancelsIsShortAndReadsNoBlock(t *testing.T) {
 	}
 	assert.Greater(t, mostCalls, 40, "a checkpoint for few calls would make them slow")
 	assert.Less(t, mostCalls, 70)
-	assert.Equal(t, left, must(openTuned(t, path, Options{}, longJournal()).Details("t")).Delayed)
+	assert.Equal(t, left, must(openTuned(t, path, Options{}, longJournal()).Inspect("t")).Delayed)
 }
 
 // A watchedDevice tells of each read before it happens.

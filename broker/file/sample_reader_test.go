@@ -180,8 +180,8 @@ func (r *sampleReader) inspectMore(topic string) {
 }
 
 func (r *sampleReader) order(topic, group string) event.Order {
-	groups := must(r.Details(topic)).Groups
-	return groups[slices.IndexFunc(groups, func(g event.GroupDetails) bool { return g.Name == group })].Order
+	groups := must(r.Inspect(topic)).Groups
+	return groups[slices.IndexFunc(groups, func(g event.GroupStatus) bool { return g.Name == group })].Order
 }
 
 // measureBudget fills the budget with empty records, and deletes them.
@@ -223,8 +223,8 @@ func (r *sampleReader) drain(topic, group string, now time.Time) {
 	var acks []event.Settlement
 	for sent := false; ; {
 		at := now
-		if details := must(r.Details(topic)); details.Delayed > 0 {
-			at = details.NextDue
+		if status := must(r.Inspect(topic)); status.Delayed > 0 {
+			at = status.NextDue
 			r.print("    due", at.UnixMilli())
 		}
 		taken := must(r.NextAt(topic, group, "reader", acks, event.MaxRecords, at))

@@ -80,9 +80,9 @@ TEST(NotBefore, IsRoundedUp) {
     eventbroker::SendOptions options;
     options.not_before = epoch + 7s + 1us;
     broker.send("t", "x", options);
-    EXPECT_EQ(broker.details("t").next_due, 7001ms);
+    EXPECT_EQ(broker.inspect("t").next_due, epoch + 7001ms);
     broker.send_many("t", {ProducerRecord("x").set_not_before(epoch + 5s + 999us)});
-    EXPECT_EQ(broker.details("t").next_due, 5001ms);
+    EXPECT_EQ(broker.inspect("t").next_due, epoch + 5001ms);
     options.not_before = epoch - 1us;
     EXPECT_TRUE(refuses("not_before", [&] { broker.send("t", "x", options); }));
 }

@@ -406,11 +406,11 @@ TEST_F(Stub, StartSendDelays) {
     SendOptions after;
     after.delay = 2h;
     EXPECT_EQ(broker.start_send("t", "x", after).stop().at(0).offset, delayed_offset);
-    EXPECT_GT(system_clock::time_point(broker.details("t").next_due), before + 1h);
+    EXPECT_GT(broker.inspect("t").next_due.value(), before + 1h);
     SendOptions until;
     until.not_before = system_clock::time_point(5s - 999us);
     (void)broker.start_send("t", "x", until); // its destructor cancels nothing
-    EXPECT_EQ(broker.details("t").next_due, 5s);
+    EXPECT_EQ(broker.inspect("t").next_due, system_clock::time_point(5s));
 }
 
 TEST_F(Stub, StartSendMany) {

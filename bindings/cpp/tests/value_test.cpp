@@ -105,8 +105,6 @@ TEST(Value, Prints) {
     EXPECT_EQ(printed(TopicDescription{{{1, 2, 1}}, {{"g", {"m"}, {{"m", 1, 1, 0, 0, true, 5ms}}}}}),
               R"(TopicDescription([PartitionDescription(1, 2, 1)], [GroupDescription("g", ["m"], )"
               R"([GroupPartition("m", 1, 1, 0, 0, true, 5)])]))");
-    EXPECT_EQ(printed(TopicDetails{2, 5ms, {{"g", Order::key, 3, 1, 20}}}),
-              R"(TopicDetails(2, 5, [GroupDetails("g", key, 3, 1, 20)]))");
     EXPECT_EQ(printed(Delivery{"orders", 17, "a", 1}), R"(Delivery("orders", 17, "a", 1))");
     EXPECT_EQ(printed(DeadLetter{"orders", 17, "a", 3, "no"}), R"(DeadLetter("orders", 17, "a", 3, "no"))");
     EXPECT_EQ(printed(Message{"orders", 17, "a", 1}), R"(Message("orders", 17, "a", 1))");

@@ -30,7 +30,7 @@ def broker(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[EventBrok
 
 
 def count_in_flight(broker: EventBroker) -> int:
-    return broker.details("t").groups[0].in_flight
+    return broker.inspect("t").groups[0].in_flight
 
 
 def show(batch: Batch) -> list[tuple[str, int]]:

@@ -250,7 +250,7 @@ def test_flush_drops_delayed_messages_and_dead_letters(app: App) -> None:
     message = work.send("waiting")
     for _ in range(101):  # more than a page
         app.broker.enqueue(message, delay=HOUR)
-    assert app.client.details("default").delayed == 101
+    assert app.client.inspect("default").delayed == 101
     app.broker.flush_all()
     assert app.finish() == []
 
@@ -260,7 +260,7 @@ def test_flush_leaves_a_topic_that_is_no_queue(app: App) -> None:
     app.client.send("reminders", b"pay", id="order 7", delay=3600)
     with pytest.raises(dramatiq.QueueNotFound):
         app.broker.flush("reminders")
-    assert app.client.details("reminders").delayed == 1
+    assert app.client.inspect("reminders").delayed == 1
 
 
 def test_sending_needs_no_actor(app: App) -> None:

@@ -126,9 +126,9 @@ def test_a_call_with_a_wrong_argument_publishes_nothing(
 
 
 def test_a_due_time_is_rounded_up(broker: EventBroker) -> None:
-    assert broker.details("t").next_due is None
+    assert broker.inspect("t").next_due is None
     broker.send("t", "x", not_before=4_000_000_000.0002)
-    assert broker.details("t").next_due == 4_000_000_000.001
+    assert broker.inspect("t").next_due == 4_000_000_000.001
     assert broker.send("t", "x", delay=1e-9).offset == DELAYED
 
 

@@ -123,7 +123,7 @@ cases:
       - {call: [send, t, b, {time: 1700000000124}], returns: {partition: 0, offset: 1}}
       - {call: [create_group_at, t, h, 1700000000124, partition], returns: true}
       - {call: [peek, t, h, 0, 0, 9], returns: [{topic: t, partition: 0, offset: 1, payload: b, attempt: 0, delivery: 0, attributes: {time: 1700000000124, key: "", headers: []}}]}
-      - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: partition, in_flight: 0, retrying: 0, held_back: 0}, {name: h, order: partition, in_flight: 0, retrying: 0, held_back: 0}]}}
+      - {call: [inspect, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: partition, in_flight: 0, retrying: 0, held_back: 0}, {name: h, order: partition, in_flight: 0, retrying: 0, held_back: 0}]}}
 
   - id: retry-record-now-keeps-its-partition
     spec: [EX-43]

@@ -126,4 +126,4 @@ cases:
       - {call: [failures_after, t, g, 0, 10], returns: []}
       - {call: [peek, t, "", 0, 0, 10], returns: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 0, delivery: 0}]}
       - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1}]}}
-      - {call: [details, t], returns: {delayed: 1, next_due: 100, groups: [{name: g, order: partition, in_flight: 1, retrying: 0, held_back: 0}]}}
+      - {call: [inspect, t], returns: {delayed: 1, next_due: 100, groups: [{name: g, order: partition, in_flight: 1, retrying: 0, held_back: 0}]}}

@@ -24,7 +24,7 @@ cases:
       - {call: [join, t, h, m], returns: [0, 1]}
       - {call: [poll, t, h, m, 2], returns: [{topic: t, partition: 1, offset: 1, payload: b}]}
       - {call: [create_group_at, t, k, 0, key], returns: true}
-      - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: partition, in_flight: 0, retrying: 0, held_back: 0}, {name: h, order: partition, in_flight: 1, retrying: 0, held_back: 0}, {name: k, order: key, in_flight: 0, retrying: 0, held_back: 0}]}}
+      - {call: [inspect, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: partition, in_flight: 0, retrying: 0, held_back: 0}, {name: h, order: partition, in_flight: 1, retrying: 0, held_back: 0}, {name: k, order: key, in_flight: 0, retrying: 0, held_back: 0}]}}
       - {call: [retain, t, 0, 0], returns: true}
       - {call: [delete_group, t, k], returns: true}
       - {call: [history, t], returns: {duration: 0, max_bytes: 0, records: 2, bytes: 114, oldest: [0, 1], since: 1700000000002}}

@@ -57,7 +57,7 @@ cases:
       - {call: [cancel, t, {repeat: x, times: 257}], raises: invalid_argument}
       - {call: [cancel, u, x], raises: invalid_argument}
       - {call: [cancel, t, {repeat: x, times: 256}], returns: true}
-      - {call: [details, t], returns: {delayed: 1, next_due: 100, groups: []}}
+      - {call: [delayed, t, 0, 0, 9], returns: [{record: {topic: t, partition: 0, offset: -2, payload: a, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 100, sequence: 1}]}
 
   - id: cancel-makes-room
     spec: [EX-39, EX-27]

@@ -85,6 +85,6 @@ cases:
     threads:
       - [[send, t, b, {time: 5, id: x, not_before: 200, latest: true}], [send, t, c, {time: 5, id: x, not_before: 100, latest: true}]]
       - [[send, t, d, {time: 5, id: x}], [send, t, d, {time: 5, id: x}]]
-      - [[next_at, t, g, m, [], 1, 100], [details, t]]
+      - [[next_at, t, g, m, [], 1, 100], [delayed, t, 0, 0, 9]]
     rounds: 100
     check: linearizable

@@ -14,6 +14,6 @@ cases:
     threads:
       - [[next_at, t, g, m, [], 1, 100], [next_at, t, g, m, [[0, 1, ack, 0]], 2, 100]]
       - [[next_at, t, g, o, [], 1, 100], [next_at, t, g, o, [[0, 1, ack, 0]], 2, 100]]
-      - [[send, t, b1, {time: 5, key: b}], [details, t]]
+      - [[send, t, b1, {time: 5, key: b}], [describe, t]]
     rounds: 100
     check: linearizable

@@ -50,7 +50,7 @@ cases:
       - {call: [send, t, a, {time: 5, delay: 0, not_before: 0}], returns: {partition: 0, offset: 0}}
       - {call: [send, t, b, {time: 5, delay: 0, not_before: 1}], returns: {partition: 0, offset: -2}}
       - {call: [send, t, c, {time: 5, delay: 1, not_before: 0}], returns: {partition: 0, offset: -2}}
-      - {call: [details, t], returns: {delayed: 2, next_due: 1, groups: []}}
+      - {call: [delayed, t, 0, 0, 1], returns: [{record: {topic: t, partition: 0, offset: -2, payload: b, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 1, sequence: 1}]}
 
   - id: delay-refuses-wrong-times
     spec: [EX-27]
@@ -63,7 +63,7 @@ cases:
       - {call: [send, t, a, {time: 5, delay: 315360000001}], raises: invalid_argument}
       - {call: [send, t, a, {time: 5, not_before: -1}], raises: invalid_argument}
       - {call: [send, t, a, {time: 5, not_before: 253402300800000}], raises: invalid_argument}
-      - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: []}}
+      - {call: [delayed, t, 0, 0, 9], returns: []}
       - {call: [describe, t], returns: {partitions: [{earliest: 0, next: 0, retained: 0}], groups: []}}
 
   - id: delayed-record-chooses-its-partition-at-once
@@ -101,7 +101,7 @@ cases:
       - {call: [send, t, d, {time: 5, not_before: 100}], returns: {partition: 0, offset: -2}}
       - {call: [send, t, e, {time: 5, not_before: 100, timeout: 86400000}], raises: full}
       - {call: [send, t, e, {time: 5, partition: 0, delay: 1, timeout: 86400000}], raises: full}
-      - {call: [details, t], returns: {delayed: 2, next_due: 100, groups: []}}
+      - {call: [delayed, t, 0, 0, 9], returns: [{record: {topic: t, partition: 0, offset: -2, payload: c, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 100, sequence: 1}, {record: {topic: t, partition: 0, offset: -2, payload: d, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 100, sequence: 2}]}
 
   - id: delayed-record-skips-only-without-a-partition
     spec: [EX-27, EX-16]
@@ -137,7 +137,7 @@ cases:
       - {call: [send, t, b, {time: 5, partition: 0, not_before: 100}], returns: {partition: 0, offset: -2}}
       - {call: [send, t, c, {time: 5, partition: 1, not_before: 100}], raises: full}
       - {call: [next_at, t, g, m, [], 64, 100], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {time: 5, key: "", headers: []}}]}}
-      - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: partition, in_flight: 1, retrying: 0, held_back: 0}]}}
+      - {call: [delayed, t, 0, 0, 9], returns: []}
       - {call: [publish, t, 0, c], returns: -1}
       - {call: [next_at, t, g, m, [[0, 1, ack, 0]], 0, 0], returns: {settled: [1], records: []}}
       - {call: [send, t, c, {time: 5, partition: 1, not_before: 100}], returns: {partition: 1, offset: -2}}
@@ -151,7 +151,7 @@ cases:
       - {call: [send, t, a, {time: 5, not_before: 100}], returns: {partition: 0, offset: -2}}
       - {call: [delete_topic, t], returns: true}
       - {call: [create, t, 1], returns: true}
-      - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: []}}
+      - {call: [delayed, t, 0, 0, 9], returns: []}
       - {call: [send, t, b, {time: 5, not_before: 200}], returns: {partition: 0, offset: -2}}
       - {call: [join, t, g, m], returns: [0]}
       - {call: [next_at, t, g, m, [], 64, 200], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: b, attempt: 1, delivery: 1, attributes: {time: 5, key: "", headers: []}}]}}
@@ -197,7 +197,7 @@ cases:
       - {call: [poll, t, g, o, 1], returns: []}
       - {call: [next_at, t, g, o, [], 1, 100], raises: invalid_argument}
       - {call: [settle_with, t, g, m, [0, 1, ack, 0], why, 100], returns: 0}
-      - {call: [details, t], returns: {delayed: 1, next_due: 100, groups: [{name: g, order: partition, in_flight: 0, retrying: 0, held_back: 0}]}}
+      - {call: [delayed, t, 0, 0, 9], returns: [{record: {topic: t, partition: 0, offset: -2, payload: a, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 100, sequence: 1}]}
 
   - id: delayed-records-are-published-for-all-members-and-groups
     spec: [EX-28]
@@ -305,9 +305,9 @@ cases:
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [send, t, b, {time: 5, not_before: 100}], returns: {partition: 0, offset: -2}}
       - {call: [next_at, t, g, m, [], 64, 100], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1}]}}
-      - {call: [details, t], returns: {delayed: 1, next_due: 100, groups: [{name: g, order: partition, in_flight: 1, retrying: 0, held_back: 0}]}}
+      - {call: [delayed, t, 0, 0, 9], returns: [{record: {topic: t, partition: 0, offset: -2, payload: b, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 100, sequence: 1}]}
       - {call: [ack, t, g, m, 0, 0], returns: true}
-      - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: partition, in_flight: 0, retrying: 0, held_back: 0}]}}
+      - {call: [delayed, t, 0, 0, 9], returns: []}
       - {call: [publish, t, 0, c], returns: -1}
       - {call: [next_at, t, g, m, [], 64, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 1, payload: b, attempt: 1, delivery: 2, attributes: {time: 5, key: "", headers: []}}]}}
 
@@ -323,7 +323,7 @@ cases:
       - {call: [send, t, d, {time: 5, not_before: 100, partition: 1}], returns: {partition: 1, offset: -2}}
       - {call: [next_at, t, g, m, [], 2, 100], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1}, {topic: t, partition: 1, offset: 0, payload: b, attempt: 1, delivery: 2}]}}
       - {call: [next_at, t, g, m, [[0, 1, ack, 0], [1, 2, ack, 0]], 0, 100], returns: {settled: [1, 1], records: []}}
-      - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: partition, in_flight: 0, retrying: 0, held_back: 0}]}}
+      - {call: [delayed, t, 0, 0, 9], returns: []}
 
   - id: delayed-record-that-is-not-due-takes-no-room
     spec: [EX-28]
@@ -338,7 +338,7 @@ cases:
       - {call: [next_at, t, g, m, [], 1, 100], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1}]}}
       - {call: [next_at, t, g, m, [[0, 1, ack, 0]], 0, 100], returns: {settled: [1], records: []}}
       - {call: [seek, t, g, 0, 2], returns: true}
-      - {call: [details, t], returns: {delayed: 1, next_due: 200, groups: [{name: g, order: partition, in_flight: 0, retrying: 0, held_back: 0}]}}
+      - {call: [delayed, t, 0, 0, 9], returns: [{record: {topic: t, partition: 0, offset: -2, payload: d, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 200, sequence: 2}]}
 
   - id: delayed-records-are-published-262144-bytes-in-a-call
     spec: [EX-28]
@@ -357,6 +357,6 @@ cases:
       - {call: [send, t, {repeat: x, times: 131015}, {time: 5, partition: 1, not_before: 100}], returns: {partition: 1, offset: -2}}
       - {call: [send, t, c, {time: 5, partition: 1, not_before: 102}], returns: {partition: 1, offset: -2}}
       - {call: [next_at, t, g, m, [], 64, 200], returns: {settled: [], records: []}}
-      - {call: [details, t], returns: {delayed: 1, next_due: 101, groups: [{name: g, order: partition, in_flight: 2, retrying: 0, held_back: 0}]}}
+      - {call: [delayed, t, 0, 0, 9], returns: [{record: {topic: t, partition: 0, offset: -2, payload: c, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: []}}, due: 101, sequence: 3}]}
       - {call: [next_at, t, g, m, [], 64, 200], returns: {settled: [], records: []}}
-      - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: partition, in_flight: 2, retrying: 0, held_back: 0}]}}
+      - {call: [delayed, t, 0, 0, 9], returns: []}

@@ -178,7 +178,7 @@ cases:
       - {call: [create, t, 1], returns: true}
       - {call: [send, t, a, {time: 5, id: x}], returns: {partition: 0, offset: 0}}
       - {call: [send, t, a, {time: 5, id: x, delay: 60000}], returns: {partition: 0, offset: 0, duplicate: true}}
-      - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: []}}
+      - {call: [delayed, t, 0, 0, 9], returns: []}
 
   - id: id-does-not-pass-to-the-next-record
     spec: [EX-35, EX-23]

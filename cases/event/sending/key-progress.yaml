@@ -2,28 +2,6 @@
 # A failing record holds up only its key.
 system: event
 cases:
-  - id: redelivery-takes-the-turn-of-its-head
-    spec: [EX-24]
-    why: the head was in flight and then backed off, and it keeps its attempts; a later redelivery passes it, too
-    new: [9]
-    steps:
-      - {call: [create, t, 1], returns: true}
-      - {call: [join_with, t, g, m, {order: key}], returns: []}
-      - {for: i, from: 0, to: 3, each: [{call: [send, t, x, {time: 5, key: a}], returns: {partition: 0, offset: $(i)}}]}
-      - {call: [next_at, t, g, m, [], 9, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: x, attempt: 1, delivery: 1, attributes: {time: 5, key: a, headers: []}}]}}
-      - {call: [next_at, t, g, m, [[0, 1, reject, 0]], 9, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 1, payload: x, attempt: 1, delivery: 2, attributes: {time: 5, key: a, headers: []}}]}}
-      - {call: [next_at, t, g, m, [[0, 2, reject, 0]], 9, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 2, payload: x, attempt: 1, delivery: 3, attributes: {time: 5, key: a, headers: []}}]}}
-      - {call: [redeliver, t, g, [1]], returns: 1}
-      - {call: [next_at, t, g, m, [], 9, 0], returns: {settled: [], records: []}}
-      - {call: [next_at, t, g, m, [[0, 3, retry, 10]], 9, 0], returns: {settled: [1], records: []}}
-      - {call: [next_at, t, g, m, [], 9, 10], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: x, attempt: 1, delivery: 4, attributes: {time: 5, key: a, headers: []}}]}}
-      - {call: [redeliver, t, g, [2]], returns: 1}
-      - {call: [next_at, t, g, m, [], 9, 10], returns: {settled: [], records: []}}
-      - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: key, in_flight: 1, retrying: 1, held_back: 3}]}}
-      - {call: [next_at, t, g, m, [[0, 4, ack, 0]], 9, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 1, payload: x, attempt: 1, delivery: 5, attributes: {time: 5, key: a, headers: []}}]}}
-      - {call: [next_at, t, g, m, [[0, 5, ack, 0]], 9, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 2, payload: x, attempt: 2, delivery: 6, attributes: {time: 5, key: a, headers: []}}]}}
-      - {call: [next_at, t, g, m, [[0, 6, ack, 0]], 9, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 3, payload: x, attempt: 1, delivery: 7, attributes: {time: 5, key: a, headers: []}}]}}
-
   - id: redeliveries-all-enter-before-the-turn-of-a-head
     spec: [EX-24, EX-23]
     why: any of them may have its key, and a call moves only 256

@@ -79,19 +79,6 @@ cases:
             member: m
             time: 6
 
-  - id: long-list-of-group-details
-    spec: [EX-26]
-    why: details returns all groups, sorted
-    new: [1]
-    steps:
-      - {call: [create, t, 1], returns: true}
-      - {for: i, from: 256, to: 0, digits: 3, each: [{call: [join, t, g$(i), m], returns: [0]}]}
-      - call: [details, t]
-        returns:
-          delayed: 0
-          next_due: 0
-          groups: [{for: i, from: 0, to: 256, digits: 3, each: [{name: g$(i), order: partition, in_flight: 0, retrying: 0, held_back: 0}]}]
-
   - id: long-list-of-sent-records
     spec: [EX-33]
     why: one send_many takes 1,024 records, and returns a position for each

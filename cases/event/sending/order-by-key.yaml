@@ -2,47 +2,6 @@
 # Groups ordered by key. The first letter of a payload from send is its key.
 system: event
 cases:
-  - id: order-by-key-is-fixed-by-create-group
-    spec: [EX-22, EX-18]
-    why: a missing or empty order is the group's order, but join must not enter the group
-    new: [9]
-    steps:
-      - {call: [create, t, 1], returns: true}
-      - {call: [create_group, t, g, key], returns: true}
-      - {call: [create_group, t, g, key], returns: false}
-      - {call: [create_group, t, g, partition], raises: invalid_argument}
-      - {call: [create_group, t, g, ""], returns: false}
-      - {call: [create_group, t, g], returns: false}
-      - {call: [join, t, g, m], raises: invalid_argument}
-      - {call: [join_with, t, g, m, {max_attempts: 1}], returns: []}
-      - {call: [leave, t, g, m], returns: true}
-      - {call: [join_with, t, g, m, {order: partition}], raises: invalid_argument}
-      - {call: [describe, t], returns: {partitions: [{earliest: 0, next: 0, retained: 0}], groups: [{name: g, members: [], partitions: [{owner: null, committed: 0, lag: 0, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}]}}
-      - {call: [join_with, t, g, m, {order: key}], returns: []}
-      - {call: [join, t, g, m], returns: []}
-      - {call: [leave, t, g, m], returns: true}
-      - {call: [join, t, g, m], raises: invalid_argument}
-      - {call: [delete_group, t, g], returns: true}
-      - {call: [join, t, g, m], returns: [0]}
-      - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: partition, in_flight: 0, retrying: 0, held_back: 0}]}}
-
-  - id: order-by-partition-is-the-default
-    spec: [EX-22, EX-18, EX-19]
-    why: the three ways to write it are the same order
-    new: [9]
-    steps:
-      - {call: [create, t, 1], returns: true}
-      - {call: [join, t, g, m], returns: [0]}
-      - {call: [create_group, t, h, ""], returns: true}
-      - {call: [create_group, t, h, partition], returns: false}
-      - {call: [create_group, t, h], returns: false}
-      - {call: [join_with, t, h, m, {order: ""}], returns: [0]}
-      - {call: [join_with, t, i, m, {order: partition}], returns: [0]}
-      - {call: [create_group, t, g, key], raises: invalid_argument}
-      - {call: [join_with, t, g, a, {order: key}], raises: invalid_argument}
-      - {call: [leave, t, g, a], returns: false}
-      - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: partition, in_flight: 0, retrying: 0, held_back: 0}, {name: h, order: partition, in_flight: 0, retrying: 0, held_back: 0}, {name: i, order: partition, in_flight: 0, retrying: 0, held_back: 0}]}}
-
   - id: order-refuses-other-text
     spec: [EX-22]
     why: a call that fails has created no group
@@ -249,43 +208,6 @@ cases:
       - {call: [publish, t, 0, z], returns: -1}
       - {call: [next_at, t, g, m, [[0, 3, ack, 0]], 64, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 3, payload: c1, attempt: 1, delivery: 4, attributes: {time: 5, key: c, headers: []}}]}}
 
-  - id: order-by-key-takes-from-the-log-only-what-it-needs
-    spec: [EX-23]
-    why: no record enters the window after the last one of a call
-    new: [9]
-    steps:
-      - {call: [create, t, 1], returns: true}
-      - {call: [join_with, t, g, m, {order: key}], returns: []}
-      - {call: [send, t, a1, {time: 5, key: a}], returns: {partition: 0, offset: 0}}
-      - {call: [send, t, a2, {time: 5, key: a}], returns: {partition: 0, offset: 1}}
-      - {call: [send, t, b1, {time: 5, key: b}], returns: {partition: 0, offset: 2}}
-      - {call: [send, t, b2, {time: 5, key: b}], returns: {partition: 0, offset: 3}}
-      - {call: [next_at, t, g, m, [], 0, 0], returns: {settled: [], records: []}}
-      - {call: [describe, t], returns: {partitions: [{earliest: 0, next: 4, retained: 4}], groups: [{name: g, members: [m], partitions: [{owner: null, committed: 0, lag: 4, attempts: 0, dead_letters: 0, in_flight: false, since: 0}]}]}}
-      - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a1, attempt: 1, delivery: 1, attributes: {time: 5, key: a, headers: []}}]}}
-      - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: key, in_flight: 1, retrying: 0, held_back: 0}]}}
-      - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 2, payload: b1, attempt: 1, delivery: 2, attributes: {time: 5, key: b, headers: []}}]}}
-      - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: key, in_flight: 2, retrying: 0, held_back: 1}]}}
-      - {call: [describe, t], returns: {partitions: [{earliest: 3, next: 4, retained: 1}], groups: [{name: g, members: [m], partitions: [{owner: null, committed: 0, lag: 4, attempts: 0, dead_letters: 0, in_flight: true, since: 0}]}]}}
-
-  - id: order-by-key-holds-back-262144-bytes-in-a-call
-    spec: [EX-23]
-    why: each large record counts 64 bytes and its payload; a call goes on only below the limit
-    new: [9, {max_payload: 131072}]
-    steps:
-      - {call: [create, t, 1], returns: true}
-      - {call: [join_with, t, g, m, {order: key}], returns: []}
-      - {call: [send, t, a1, {time: 5, key: a}], returns: {partition: 0, offset: 0}}
-      - {call: [send, t, {repeat: x, times: 131008}, {time: 5, key: a}], returns: {partition: 0, offset: 1}}
-      - {call: [send, t, {repeat: x, times: 131008}, {time: 5, key: a}], returns: {partition: 0, offset: 2}}
-      - {call: [send, t, b1, {time: 5, key: b}], returns: {partition: 0, offset: 3}}
-      - {call: [send, t, {repeat: x, times: 131008}, {time: 5, key: b}], returns: {partition: 0, offset: 4}}
-      - {call: [send, t, {repeat: x, times: 131007}, {time: 5, key: b}], returns: {partition: 0, offset: 5}}
-      - {call: [send, t, c1, {time: 5, key: c}], returns: {partition: 0, offset: 6}}
-      - {call: [next_at, t, g, m, [], 64, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a1, attempt: 1, delivery: 1, attributes: {time: 5, key: a, headers: []}}]}}
-      - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: key, in_flight: 1, retrying: 0, held_back: 2}]}}
-      - {call: [next_at, t, g, m, [], 64, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 3, payload: b1, attempt: 1, delivery: 2, attributes: {time: 5, key: b, headers: []}}, {topic: t, partition: 0, offset: 6, payload: c1, attempt: 1, delivery: 3, attributes: {time: 5, key: c, headers: []}}]}}
-
   - id: order-by-key-next-passes-any-number-of-records
     spec: [EX-23, EX-12]
     why: next repeats the call, also with a timeout of 0
@@ -387,29 +309,6 @@ cases:
       - {call: [next_at, t, g, m, [], 64, 1000], returns: {settled: [], records: [{topic: t, partition: 0, offset: 2, payload: c1, attempt: 2, delivery: 6, attributes: {time: 5, key: c, headers: []}}]}}
       - {call: [next_at, t, g, m, [[0, 6, reject, 0]], 64, 0], returns: {settled: [1], records: []}}
 
-  - id: order-by-key-puts-dead-letters-behind-the-front
-    spec: [EX-24, EX-08]
-    why: they keep their order, ahead of the records that are held back
-    new: [9]
-    steps:
-      - {call: [create, t, 1], returns: true}
-      - {call: [join_with, t, g, m, {order: key}], returns: []}
-      - {call: [send, t, a1, {time: 5, key: a}], returns: {partition: 0, offset: 0}}
-      - {call: [send, t, a2, {time: 5, key: a}], returns: {partition: 0, offset: 1}}
-      - {call: [send, t, a3, {time: 5, key: a}], returns: {partition: 0, offset: 2}}
-      - {call: [send, t, a4, {time: 5, key: a}], returns: {partition: 0, offset: 3}}
-      - {call: [next_at, t, g, m, [], 64, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a1, attempt: 1, delivery: 1, attributes: {time: 5, key: a, headers: []}}]}}
-      - {call: [next_at, t, g, m, [[0, 1, reject, 0]], 64, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 1, payload: a2, attempt: 1, delivery: 2, attributes: {time: 5, key: a, headers: []}}]}}
-      - {call: [next_at, t, g, m, [[0, 2, reject, 0]], 64, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 2, payload: a3, attempt: 1, delivery: 3, attributes: {time: 5, key: a, headers: []}}]}}
-      - {call: [redeliver, t, g, [1, 2]], returns: 2}
-      - {call: [next_at, t, g, m, [], 64, 0], returns: {settled: [], records: []}}
-      - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: key, in_flight: 1, retrying: 0, held_back: 3}]}}
-      - {call: [next_at, t, g, m, [[0, 3, ack, 0]], 64, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 0, payload: a1, attempt: 1, delivery: 4, attributes: {time: 5, key: a, headers: []}}]}}
-      - {call: [next_at, t, g, m, [[0, 4, retry, 0]], 64, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 0, payload: a1, attempt: 2, delivery: 5, attributes: {time: 5, key: a, headers: []}}]}}
-      - {call: [next_at, t, g, m, [[0, 5, ack, 0]], 64, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 1, payload: a2, attempt: 1, delivery: 6, attributes: {time: 5, key: a, headers: []}}]}}
-      - {call: [next_at, t, g, m, [[0, 6, reject, 0]], 64, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 3, payload: a4, attempt: 1, delivery: 7, attributes: {time: 5, key: a, headers: []}}]}}
-      - {call: [dead_letters, t, g], returns: [{topic: t, partition: 0, offset: 1, payload: a2, attempt: 1, delivery: 6, attributes: {time: 5, key: a, headers: []}}]}
-
   - id: order-by-key-offers-dead-letters-before-the-log
     spec: [EX-24, EX-23]
     why: but after the heads that are already in the window
@@ -442,26 +341,6 @@ cases:
       - {call: [redeliver, t, g, [1]], returns: 1}
       - {call: [next_at, t, g, m, [], 64, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a1, attempt: 1, delivery: 3, attributes: {time: 5, key: a, headers: []}}]}}
       - {call: [next_at, t, g, m, [[0, 2, ack, 0]], 64, 0], returns: {settled: [1], records: [{topic: t, partition: 0, offset: 2, payload: c1, attempt: 1, delivery: 4, attributes: {time: 5, key: c, headers: []}}]}}
-
-  - id: order-by-key-seek-empties-the-window
-    spec: [EX-24, EX-09]
-    why: deliveries, attempts and back-offs end, but a dead letter stays in flight; the group h retains the records
-    new: [9]
-    steps:
-      - {call: [create, t, 1], returns: true}
-      - {call: [join_with, t, g, m, {order: key}], returns: []}
-      - {call: [create_group, t, h], returns: true}
-      - {call: [send, t, a1, {time: 5, key: a}], returns: {partition: 0, offset: 0}}
-      - {call: [send, t, b1, {time: 5, key: b}], returns: {partition: 0, offset: 1}}
-      - {call: [send, t, c1, {time: 5, key: c}], returns: {partition: 0, offset: 2}}
-      - {call: [send, t, c2, {time: 5, key: c}], returns: {partition: 0, offset: 3}}
-      - {call: [next_at, t, g, m, [], 64, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a1, attempt: 1, delivery: 1, attributes: {time: 5, key: a, headers: []}}, {topic: t, partition: 0, offset: 1, payload: b1, attempt: 1, delivery: 2, attributes: {time: 5, key: b, headers: []}}, {topic: t, partition: 0, offset: 2, payload: c1, attempt: 1, delivery: 3, attributes: {time: 5, key: c, headers: []}}]}}
-      - {call: [next_at, t, g, m, [[0, 1, reject, 0], [0, 2, retry, 100]], 64, 0], returns: {settled: [1, 1], records: []}}
-      - {call: [redeliver, t, g, [1]], returns: 1}
-      - {call: [next_at, t, g, m, [], 64, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a1, attempt: 1, delivery: 4, attributes: {time: 5, key: a, headers: []}}]}}
-      - {call: [seek, t, g, 0, 1], returns: true}
-      - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: key, in_flight: 1, retrying: 0, held_back: 0}, {name: h, order: partition, in_flight: 0, retrying: 0, held_back: 0}]}}
-      - {call: [next_at, t, g, m, [[0, 3, ack, 0], [0, 4, keep, 0]], 64, 0], returns: {settled: [0, 1], records: [{topic: t, partition: 0, offset: 1, payload: b1, attempt: 1, delivery: 5, attributes: {time: 5, key: b, headers: []}}, {topic: t, partition: 0, offset: 2, payload: c1, attempt: 1, delivery: 6, attributes: {time: 5, key: c, headers: []}}]}}
 
   - id: order-by-key-seek-keeps-a-dead-letter-that-rests
     spec: [EX-24, EX-09]

@@ -81,7 +81,7 @@ cases:
       - {call: [consume, l, t, g6, [], {timeout: 1}], returns: null}
       - {call: [consume, k, t, g7, [], {timeout: 1, batches: [2, 0]}], returns: null}
       - {call: [create_with, t, {groups: [g8]}], returns: false}
-      - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{for: i, from: 1, to: 8, each: [{name: g$(i), order: key, in_flight: 0, retrying: 0, held_back: 0}]}]}}
+      - {call: [inspect, t], returns: {delayed: 0, next_due: 0, groups: [{for: i, from: 1, to: 8, each: [{name: g$(i), order: key, in_flight: 0, retrying: 0, held_back: 0}]}]}}
 
   - id: at-orders-by-partition-if-it-is-told
     spec: [AT-03]
@@ -94,7 +94,7 @@ cases:
       - {call: [join_with, t, g3, m, {order: partition}], returns: [0]}
       - {call: [serve, s, t, g4, [], {order: partition}], returns: null}
       - {call: [consume, l, t, g5, [], {order: partition, timeout: 1}], returns: null}
-      - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{for: i, from: 1, to: 5, each: [{name: g$(i), order: partition, in_flight: 0, retrying: 0, held_back: 0}]}]}}
+      - {call: [inspect, t], returns: {delayed: 0, next_due: 0, groups: [{for: i, from: 1, to: 5, each: [{name: g$(i), order: partition, in_flight: 0, retrying: 0, held_back: 0}]}]}}
 
   - id: at-takes-the-order-of-a-group-by-partition
     spec: [AT-03]
@@ -110,7 +110,7 @@ cases:
       - {call: [consume, l, t, g, [], {timeout: 1}], returns: null}
       - {call: [create_group, t, g, key], raises: invalid_argument}
       - {call: [serve, r, t, g, [], {order: key}], raises: invalid_argument}
-      - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: partition, in_flight: 0, retrying: 0, held_back: 0}]}}
+      - {call: [inspect, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: partition, in_flight: 0, retrying: 0, held_back: 0}]}}
 
   - id: at-takes-the-order-of-a-group-by-key
     spec: [AT-03]
@@ -148,7 +148,7 @@ cases:
       - {call: [notes, got, 1], returns: [[argument, [0]]]}
       - {call: [serve, r, t, h, [], {on_revoked: {ret: true}}], returns: null}
       - {call: [serve, q, t, k, [], {on_assigned: {ret: true}}], raises: invalid_argument}
-      - call: [details, t]
+      - call: [inspect, t]
         returns:
           delayed: 0
           next_due: 0
@@ -201,5 +201,5 @@ cases:
       - {call: [run, [billing, mail]], returns: null}
       - {call: [handled, billing], returns: [[0, 0, {repeat: x, times: 100000}, 1]]}
       - {call: [handled, mail], returns: [[0, 0, thanks, 1]]}
-      - {call: [details, shop.reminders], returns: {delayed: 5000, next_due: 10000000000000, groups: [{name: mail, order: key, in_flight: 0, retrying: 0, held_back: 0}]}}
+      - {call: [inspect, shop.reminders], returns: {delayed: 5000, next_due: 10000000000000, groups: [{name: mail, order: key, in_flight: 0, retrying: 0, held_back: 0}]}}
       - {call: [seek_to, shop.orders, billing, 0], returns: 1}

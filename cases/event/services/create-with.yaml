@@ -29,7 +29,7 @@ cases:
       - {call: [create_with, t, {partition_count: 1, groups: [k, h, g]}], returns: false}
       - {call: [progress, t, k], returns: {members: 0, partitions: [[2, 0, 0]]}}
       - {call: [progress, t, h], returns: {members: 0, partitions: [[1, 0, 0]]}}
-      - call: [details, t]
+      - call: [inspect, t]
         returns:
           delayed: 0
           next_due: 0

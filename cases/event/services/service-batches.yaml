@@ -85,7 +85,7 @@ cases:
       - {call: [stop_loop, l], returns: null}
       - {call: [notes, end, 1], returns: [[consume, null]]}
       - {call: [handled, l], returns: []}
-      - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: key, in_flight: 0, retrying: 0, held_back: 0}]}}
+      - {call: [inspect, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: key, in_flight: 0, retrying: 0, held_back: 0}]}}
       - {call: [progress, t, g], returns: {members: 0, partitions: [[0, 0, 0]]}}
 
   - id: service-batch-is-released-at-a-break
@@ -238,5 +238,5 @@ cases:
       - {call: [publish_many, t, [{for: i, from: 1, to: 1024, each: [[0, x]]}]], returns: [{for: i, from: 1, to: 1024, each: [$(i)]}]}
       - {call: [consume, l, t, g, [{match: a, do: [[note, seen, [batch]], [settle_batch, retry]]}, {do: [[settle_batch, retry]]}], {order: key, backoff: 3600000, timeout: 1, batches: [64, 0]}], returns: null}
       - {call: [notes, seen, 0], returns: [[batch, [a, {for: i, from: 1, to: 63, each: [x]}]]]}
-      - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: key, in_flight: 0, retrying: 1025, held_back: 0}]}}
+      - {call: [inspect, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: key, in_flight: 0, retrying: 1025, held_back: 0}]}}
       - {call: [describe, t], returns: {partitions: [{earliest: 1025, next: 1025, retained: 0}], groups: [{name: g, members: [], partitions: [{owner: null, committed: 0, lag: 1025, attempts: 1, dead_letters: 0, in_flight: false, since: 0}]}]}}

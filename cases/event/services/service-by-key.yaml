@@ -32,7 +32,7 @@ cases:
       - {call: [send, t, b2, {time: 5, key: b}], returns: {partition: 0, offset: 3}}
       - {call: [serve, s, t, g, [{match: a1, ret: throw}, {match: b2, do: [[gate, x]]}], {backoff: 3600000, order: key}], returns: null}
       - {call: [reached, x, 1], returns: null}
-      - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: key, in_flight: 1, retrying: 1, held_back: 1}]}}
+      - {call: [inspect, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: key, in_flight: 1, retrying: 1, held_back: 1}]}}
       - {call: [open, x], returns: null}
       - {call: [stop, s, null], returns: []}
       - {call: [handled, s], returns: [[0, 0, a1, 1], [0, 2, b1, 1], [0, 3, b2, 1]]}
@@ -95,7 +95,7 @@ cases:
       - {call: [serve, s, t, g, [], {order: key, on_revoked: {ret: true}}], raises: invalid_argument}
       - {call: [groups, t], returns: []}
       - {call: [serve, s, t, g, [], {order: key, on_error: {ret: true}}], returns: null}
-      - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: key, in_flight: 0, retrying: 0, held_back: 0}]}}
+      - {call: [inspect, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: key, in_flight: 0, retrying: 0, held_back: 0}]}}
 
   - id: service-refuses-another-order-than-its-group-has
     spec: [SV-01, SV-11, EX-22]
@@ -128,7 +128,7 @@ cases:
       - {call: [send, t, c1, {time: 5, key: c}], returns: {partition: 0, offset: 2}}
       - {call: [open, x], returns: null}
       - {call: [notes, end, 1], returns: [[drain, {raises: timed_out}]]}
-      - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: key, in_flight: 0, retrying: 1, held_back: 0}]}}
+      - {call: [inspect, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: key, in_flight: 0, retrying: 1, held_back: 0}]}}
 
   - id: service-by-key-drains-past-a-record-without-room
     spec: [SV-06]
@@ -153,7 +153,7 @@ cases:
       - {call: [open, z], returns: null}
       - {call: [notes, end, 1], returns: [[drain, {raises: timed_out}]]}
       - {call: [notes, own, 0], returns: [[settle, true]]}
-      - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: key, in_flight: 0, retrying: 1, held_back: 0}]}}
+      - {call: [inspect, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: key, in_flight: 0, retrying: 1, held_back: 0}]}}
 
   - id: service-loop-by-key-warns-of-the-records-of-all-partitions
     spec: [SV-11, SV-12]

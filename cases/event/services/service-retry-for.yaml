@@ -90,7 +90,7 @@ cases:
       - {call: [create, t, 1], returns: true}
       - {call: [publish_many, t, [[0, a], [0, b]]], returns: [0, 1]}
       - {call: [consume, l, t, g, [{ret: throw}], {jitter: false, order: key, retry_for: 3600000, backoff: 3600000, batches: [2, 0]}], returns: "a#1"}
-      - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: key, in_flight: 0, retrying: 2, held_back: 0}]}}
+      - {call: [inspect, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: key, in_flight: 0, retrying: 2, held_back: 0}]}}
       - {call: [retry_now, t, g], returns: 2}
       - {call: [consume, l, t, g, [{ret: throw}], {jitter: false, order: key, retry_for: 3600000, backoff: 3600000, batches: [2, 0]}], returns: "a#2"}
       - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 1, 1]]}}

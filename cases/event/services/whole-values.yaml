@@ -42,7 +42,6 @@ cases:
       - {call: [topics], raises: closed}
       - {call: [groups, t], raises: closed}
       - {call: [describe, t], raises: closed}
-      - {call: [details, t], raises: closed}
       - {call: [inspect, t], raises: closed}
       - {call: [pending, t, g, 1], raises: closed}
       - {call: [peek, t, g, 0, 0, 1], raises: closed}

@@ -17,7 +17,7 @@ cases:
       - {call: [next_at, t, g, m, [], 64, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a1, attempt: 1, delivery: 1, attributes: {time: 5, key: a, headers: []}}, {topic: t, partition: 0, offset: 1, payload: b1, attempt: 1, delivery: 2, attributes: {time: 5, key: b, headers: []}}, {topic: t, partition: 0, offset: 3, payload: c1, attempt: 1, delivery: 3, attributes: {time: 5, key: c, headers: []}}]}}
       - {call: [next_at, t, g, m, [[0, 1, retry, 100], [0, 3, ack, 0]], 64, 0], returns: {settled: [1, 1], records: []}}
       - {call: [reopen, first], returns: null}
-      - {call: [details, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: key, in_flight: 0, retrying: 1, held_back: 2}]}}
+      - {call: [inspect, t], returns: {delayed: 0, next_due: 0, groups: [{name: g, order: key, in_flight: 0, retrying: 1, held_back: 2}]}}
       - {call: [join, t, g, m], raises: invalid_argument}
       - {call: [join_with, t, g, m, {order: key}], returns: []}
       - {call: [next_at, t, g, m, [], 64, 99], returns: {settled: [], records: [{topic: t, partition: 0, offset: 1, payload: b1, attempt: 1, delivery: 4, attributes: {time: 5, key: b, headers: []}}]}}
@@ -38,7 +38,7 @@ cases:
       - {call: [next_at, t, g, m, [[0, 1, ack, 0]], 64, 0], returns: {settled: [1], records: []}}
       - {call: [backup, copy], returns: null}
       - {call: [reopen, first], returns: null}
-      - {call: [details, t], returns: {delayed: 2, next_due: 200, groups: [{name: g, order: key, in_flight: 0, retrying: 0, held_back: 0}]}}
+      - {call: [inspect, t], returns: {delayed: 2, next_due: 200, groups: [{name: g, order: key, in_flight: 0, retrying: 0, held_back: 0}]}}
       - {call: [reopen, copy], returns: null}
       - {call: [join_with, t, g, m, {order: key}], returns: []}
       - {call: [next_at, t, g, m, [], 64, 200], returns: {settled: [], records: [{topic: t, partition: 0, offset: 1, payload: a, attempt: 1, delivery: 2, attributes: {time: 5, key: "", headers: []}}, {topic: t, partition: 0, offset: 2, payload: c, attempt: 1, delivery: 3, attributes: {time: 5, key: "", headers: []}}]}}

@@ -319,9 +319,9 @@ func (r *rig) describe(b *event.Broker, topic, group string) event.GroupDescript
 // lag returns the number of records that the group has not settled, including the delayed ones. It may count a
 // record twice while that is published.
 func (r *rig) lag(b *event.Broker, topic, group string) int {
-	details, err := b.Details(topic)
+	status, err := b.Inspect(topic)
 	require.NoError(r.t, err)
-	records := details.Delayed
+	records := status.Delayed
 	for _, p := range r.describe(b, topic, group).Partitions {
 		records += p.Lag
 	}

@@ -21,7 +21,6 @@ final class Features {
             "seek",
             "delete_topic",
             "describe",
-            "details",
             "inspect",
             "pending",
             "peek",

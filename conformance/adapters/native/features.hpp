@@ -22,7 +22,6 @@ inline const char *const features[] = {
     "seek",
     "delete_topic",
     "describe",
-    "details",
     "inspect",
     "pending",
     "peek",

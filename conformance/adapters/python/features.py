@@ -18,7 +18,6 @@ FEATURES = (
     "seek",
     "delete_topic",
     "describe",
-    "details",
     "inspect",
     "pending",
     "peek",

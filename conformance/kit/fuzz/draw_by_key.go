@@ -21,7 +21,7 @@ func byKeyOp(d drawer, e *model.Event) string {
 	case anyGroup(e, func(g *model.EventGroup) bool { return g.ByKey() && hasLetters(g) }) && d.oneIn(4):
 		return "redeliver"
 	case d.oneIn(4):
-		return pick(d, "describe", "describe", "details", "details", "inspect", "pending", "peek", "seek", "leave", "join_with", "settle_with", "wait_idle")
+		return pick(d, "describe", "describe", "inspect", "inspect", "inspect", "pending", "peek", "seek", "leave", "join_with", "settle_with", "wait_idle")
 	}
 	return pick(d, "send", "next_at")
 }

@@ -11,27 +11,27 @@ import (
 
 // Each of the eventMixes is for finding faults in one aspect.
 var eventMixes = [][]weight{
-	{{"publish", 6}, {"poll", 4}, {"ack", 6}, {"retry", 1}},                                                                       // capacity
-	{{"send", 6}, {"publish", 1}, {"next_at", 12}, {"ack", 2}},                                                                    // senders that wait for room
-	{{"publish", 2}, {"poll", 5}, {"ack", 4}, {"retry", 4}},                                                                       // deliveries
-	{{"publish", 2}, {"poll", 4}, {"ack", 3}, {"retry", 2}, {"join", 4}, {"leave", 3}},                                            // membership
-	{{"publish", 4}, {"poll", 6}, {"ack", 3}, {"retry", 4}, {"join", 1}, {"leave", 1}},                                            // the order of partitions
-	{{"publish_many", 4}, {"publish", 1}, {"poll", 6}, {"ack_many", 4}, {"ack", 1}, {"retry", 1}, {"join", 1}, {"leave", 1}},      // batches
-	{{"publish_many", 5}, {"publish", 3}, {"poll", 4}, {"ack_many", 5}, {"retry", 1}},                                             // batches and capacity
-	{{"publish", 4}, {"poll", 3}, {"ack", 3}, {"join", 5}, {"leave", 1}, {"create", 3}, {"create_group", 2}},                      // new topics and groups
-	{{"publish", 4}, {"next_at", 12}, {"retry", 1}},                                                                               // workers that share a member
-	{{"publish", 3}, {"next_at", 10}, {"redeliver", 3}, {"discard", 1}, {"dead_letters", 1}, {"join", 4}, {"leave", 1}},           // dead letters
-	{{"publish", 4}, {"next_at", 8}, {"poll", 2}, {"ack", 2}, {"seek", 2}, {"delete_group", 1}, {"join", 6}, {"describe", 1}},     // workers and groups
-	{{"publish", 4}, {"next_at", 12}, {"join_with", 4}, {"join", 1}, {"leave", 2}, {"redeliver", 1}},                              // members with rules
-	{{"publish", 3}, {"next_at", 10}, {"join_with", 5}, {"leave", 3}, {"ack", 1}, {"retry", 1}, {"describe", 1}},                  // hand-overs
-	{{"publish", 4}, {"next_at", 6}, {"settle_with", 6}, {"failures", 2}, {"redeliver", 1}, {"join_with", 2}, {"leave", 1}},       // reasons
-	{{"send", 8}, {"next_at", 12}, {"details", 1}, {"join_with", 1}, {"leave", 1}},                                                // keys and delays
-	{{"send", 6}, {"next_at", 12}, {"details", 1}, {"describe", 1}, {"redeliver", 3}, {"seek", 1}, {"create_group", 1}},           // windows
-	{{"send", 8}, {"next_at", 6}, {"poll", 3}, {"ack", 3}, {"details", 2}},                                                        // delayed records that wait for room
-	{{"publish_many", 4}, {"next_at", 8}, {"settle_with", 2}, {"inspect", 2}, {"pending", 2}, {"peek", 1}, {"failures_after", 1}}, // watching
-	{{"send", 6}, {"publish", 2}, {"next_at", 10}, {"details", 1}, {"inspect", 2}, {"pending", 2}, {"peek", 2}, {"redeliver", 1}}, // watching windows
-	{{"send_many", 5}, {"send", 2}, {"publish", 2}, {"poll", 5}, {"ack_many", 5}, {"describe", 1}},                                // batches that are whole or missing
-	{{"send_many", 4}, {"send", 3}, {"next_at", 12}, {"ack", 2}},                                                                  // batches that wait for room
+	{{"publish", 6}, {"poll", 4}, {"ack", 6}, {"retry", 1}},                                                                             // capacity
+	{{"send", 6}, {"publish", 1}, {"next_at", 12}, {"ack", 2}},                                                                          // senders that wait for room
+	{{"publish", 2}, {"poll", 5}, {"ack", 4}, {"retry", 4}},                                                                             // deliveries
+	{{"publish", 2}, {"poll", 4}, {"ack", 3}, {"retry", 2}, {"join", 4}, {"leave", 3}},                                                  // membership
+	{{"publish", 4}, {"poll", 6}, {"ack", 3}, {"retry", 4}, {"join", 1}, {"leave", 1}},                                                  // the order of partitions
+	{{"publish_many", 4}, {"publish", 1}, {"poll", 6}, {"ack_many", 4}, {"ack", 1}, {"retry", 1}, {"join", 1}, {"leave", 1}},            // batches
+	{{"publish_many", 5}, {"publish", 3}, {"poll", 4}, {"ack_many", 5}, {"retry", 1}},                                                   // batches and capacity
+	{{"publish", 4}, {"poll", 3}, {"ack", 3}, {"join", 5}, {"leave", 1}, {"create", 3}, {"create_group", 2}},                            // new topics and groups
+	{{"publish", 4}, {"next_at", 12}, {"retry", 1}},                                                                                     // workers that share a member
+	{{"publish", 3}, {"next_at", 10}, {"redeliver", 3}, {"discard", 1}, {"dead_letters", 1}, {"join", 4}, {"leave", 1}},                 // dead letters
+	{{"publish", 4}, {"next_at", 8}, {"poll", 2}, {"ack", 2}, {"seek", 2}, {"delete_group", 1}, {"join", 6}, {"describe", 1}},           // workers and groups
+	{{"publish", 4}, {"next_at", 12}, {"join_with", 4}, {"join", 1}, {"leave", 2}, {"redeliver", 1}},                                    // members with rules
+	{{"publish", 3}, {"next_at", 10}, {"join_with", 5}, {"leave", 3}, {"ack", 1}, {"retry", 1}, {"describe", 1}},                        // hand-overs
+	{{"publish", 4}, {"next_at", 6}, {"settle_with", 6}, {"failures", 2}, {"redeliver", 1}, {"join_with", 2}, {"leave", 1}},             // reasons
+	{{"send", 8}, {"next_at", 12}, {"inspect", 1}, {"delayed", 1}, {"join_with", 1}, {"leave", 1}},                                      // keys and delays
+	{{"send", 6}, {"next_at", 12}, {"inspect", 1}, {"delayed", 1}, {"describe", 1}, {"redeliver", 3}, {"seek", 1}, {"create_group", 1}}, // windows
+	{{"send", 8}, {"next_at", 6}, {"poll", 3}, {"ack", 3}, {"inspect", 2}, {"delayed", 1}},                                              // delayed records that wait for room
+	{{"publish_many", 4}, {"next_at", 8}, {"settle_with", 2}, {"inspect", 2}, {"pending", 2}, {"peek", 1}, {"failures_after", 1}},       // watching
+	{{"send", 6}, {"publish", 2}, {"next_at", 10}, {"delayed", 1}, {"inspect", 2}, {"pending", 2}, {"peek", 2}, {"redeliver", 1}},       // watching windows
+	{{"send_many", 5}, {"send", 2}, {"publish", 2}, {"poll", 5}, {"ack_many", 5}, {"describe", 1}},                                      // batches that are whole or missing
+	{{"send_many", 4}, {"send", 3}, {"next_at", 12}, {"ack", 2}},                                                                        // batches that wait for room
 
 	// Ids: of senders that wait, of batches that wait, and of delayed records.
 	{{"send", 8}, {"publish", 1}, {"next_at", 10}, {"set_id_window", 2}},
@@ -52,7 +52,7 @@ var eventMixes = [][]weight{
 	},
 	{
 		{"send", 5}, {"next_at", 10}, {"reject_id", 2}, {"redeliver", 3}, {"forget", 1}, {"find", 4},
-		{"set_id_window", 1}, {"details", 1},
+		{"set_id_window", 1}, {"inspect", 1}, {"delayed", 1},
 	},
 	// An operator who rejects the records that workers settle.
 	{
@@ -63,13 +63,13 @@ var eventMixes = [][]weight{
 	// Pauses and back-offs, in both orders.
 	{{"publish", 4}, {"next_at", 8}, {"poll", 2}, {"pause", 2}, {"resume", 3}, {"is_paused", 1}, {"retry_now", 2}},
 	{
-		{"send", 6}, {"next_at", 12}, {"details", 1}, {"pause", 1}, {"resume", 2}, {"retry_now", 1},
+		{"send", 6}, {"next_at", 12}, {"inspect", 1}, {"delayed", 1}, {"pause", 1}, {"resume", 2}, {"retry_now", 1},
 		{"retry_record_now", 3},
 	},
 
 	// Histories, in both orders, and with groups that come and go.
 	{{"send", 6}, {"next_at", 12}, {"retain", 1}, {"history", 3}, {"seek_to", 2}, {"seek", 1}, {"peek", 1}},
-	{{"send", 6}, {"next_at", 12}, {"retain", 1}, {"history", 3}, {"seek_to", 2}, {"details", 1}},
+	{{"send", 6}, {"next_at", 12}, {"retain", 1}, {"history", 3}, {"seek_to", 2}, {"inspect", 1}, {"delayed", 1}},
 	{
 		{"send", 6}, {"next_at", 6}, {"retain", 1}, {"history", 3}, {"create_group_at", 4}, {"delete_group", 2},
 		{"join", 2}, {"describe", 1},
@@ -98,8 +98,8 @@ func newEventGenerator(m *model.Event, d *drawer) *eventGenerator {
 		partitions: pick[int64](d, 1, 1, 2, 3, 4, 12),
 		groups:     pick(d, []string{"g"}, []string{"g", "h"}),
 		members:    []string{"a", "b", "c"}[:1+d.IntN(3)],
-		byKey:      d.draws("details") && !d.draws("poll") && d.has(surface.JoinWith, surface.Order),
-		delays:     d.draws("details") || d.draws("cancel") || d.draws("end_delay"),
+		byKey:      d.draws("inspect") && d.draws("delayed") && !d.draws("poll") && d.has(surface.JoinWith, surface.Order),
+		delays:     d.draws("delayed"),
 		ids:        d.draws("set_id_window") || d.draws("forget"),
 		reserves:   d.draws("send_many") && !d.draws("publish"),
 	}

@@ -204,7 +204,6 @@ var eventOperations = map[string]func(*Event, eventCall) any{
 	"topics":       (*Event).topics,
 	"groups":       (*Event).groups,
 	"describe":     (*Event).describe,
-	"details":      (*Event).details,
 
 	"inspect":        (*Event).inspect,
 	"pending":        (*Event).pending,

@@ -1,7 +1,6 @@
 package model
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 )
@@ -59,43 +58,4 @@ func (g *EventGroup) describe(topic *EventTopic, p int) map[string]any {
 		"dead_letters": countLetters(g.DeadLetters, p),
 		"in_flight":    cursor.InFlight != NoDelivery, "since": cursor.Since,
 	}
-}
-
-// details returns what describe does not show (EX-26).
-func (e *Event) details(c eventCall) any {
-	topic := e.Topics[c.topic]
-	var delayed, nextDue int64
-	for _, partition := range topic.Partitions {
-		for _, record := range partition.Delayed {
-			delayed, nextDue = delayed+1, min(cmp.Or(nextDue, record.Due), record.Due)
-		}
-	}
-	groups := []any{}
-	for _, name := range slices.Sorted(maps.Keys(topic.Groups)) {
-		groups = append(groups, topic.Groups[name].details(name))
-	}
-	return map[string]any{"delayed": delayed, "next_due": timeValue(nextDue), "groups": groups}
-}
-
-func (g *EventGroup) details(name string) map[string]any {
-	var inFlight, retrying, heldBack int64
-	for _, cursor := range g.Cursors {
-		if cursor.InFlight != NoDelivery {
-			inFlight++
-		}
-		if cursor.Attempts > 0 {
-			retrying++
-		}
-	}
-	for _, letter := range g.Again {
-		if letter.Attempt > 1 {
-			retrying++
-		}
-	}
-	for _, window := range g.Windows {
-		inFlight += window.Count(EventEntry.InFlight)
-		retrying += window.Count(EventEntry.hasFailed)
-		heldBack += int64(len(window) - len(window.Heads()))
-	}
-	return map[string]any{"name": name, "order": g.Order(), "in_flight": inFlight, "retrying": retrying, "held_back": heldBack}
 }

@@ -1,6 +1,7 @@
 package model
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 )
@@ -25,14 +26,17 @@ func (c *EventCounters) count(outcome, reason string, now int64) {
 	}
 }
 
-// inspect sums up what describe and details return, and adds the counters (EX-29).
+// inspect sums up what describe returns, and adds the counters (EX-29).
 func (e *Event) inspect(c eventCall) any {
 	topic := e.Topics[c.topic]
-	var full, retained, sent int64
+	var full, retained, sent, delayed, nextDue int64
 	for p, log := range topic.Partitions {
 		retained, sent = retained+int64(len(log.Retained)), sent+log.Next
 		if e.occupied(topic, p) >= e.Capacity {
 			full++
+		}
+		for _, record := range log.Delayed {
+			delayed, nextDue = delayed+1, min(cmp.Or(nextDue, record.Due), record.Due)
 		}
 	}
 	groups := []any{}
@@ -41,10 +45,9 @@ func (e *Event) inspect(c eventCall) any {
 		maps.Copy(group, e.causesOfLag(topic, topic.Groups[name]))
 		groups = append(groups, group)
 	}
-	details := e.details(c).(map[string]any)
 	return map[string]any{
 		"partitions": int64(len(topic.Partitions)), "capacity": e.Capacity, "full": full, "retained": retained, "sent": sent,
-		"delayed": details["delayed"], "next_due": details["next_due"], "groups": groups,
+		"delayed": delayed, "next_due": timeValue(nextDue), "groups": groups,
 		"blocked": e.blocked(topic), "ids": int64(len(topic.RecentIDs)), "id_window": topic.IDWindow,
 		"history": e.history(c), "history_cut_at": nowIf(topic.IsCut),
 		"used_bytes": e.usedBytes(topic), "broker_max_bytes": e.MaxBytes, "duplicates": topic.Duplicates,
@@ -80,13 +83,36 @@ func (g *EventGroup) inspect(topic *EventTopic, name string) map[string]any {
 			times = append(times, records[0].Time)
 		}
 	}
-	details := g.details(name)
+	inFlight, retrying, heldBack := g.work()
 	return map[string]any{
 		"name": name, "order": g.Order(), "members": names(g.Members),
-		"lag": lag, "in_flight": details["in_flight"], "retrying": details["retrying"], "dead_letters": int64(len(g.DeadLetters)),
-		"held_back": details["held_back"], "oldest": timeValue(earliest(times)), "since": earliest(since),
+		"lag": lag, "in_flight": inFlight, "retrying": retrying, "dead_letters": int64(len(g.DeadLetters)),
+		"held_back": heldBack, "oldest": timeValue(earliest(times)), "since": earliest(since),
 		"acknowledged": g.Counters.Acknowledged, "failed": g.Counters.Failed, "reason": g.Counters.Reason, "failed_at": g.Counters.FailedAt,
 	}
+}
+
+// work counts the records that are in flight, that have a failed attempt, and that wait behind their key.
+func (g *EventGroup) work() (inFlight, retrying, heldBack int64) {
+	for _, cursor := range g.Cursors {
+		if cursor.InFlight != NoDelivery {
+			inFlight++
+		}
+		if cursor.Attempts > 0 {
+			retrying++
+		}
+	}
+	for _, letter := range g.Again {
+		if letter.Attempt > 1 {
+			retrying++
+		}
+	}
+	for _, window := range g.Windows {
+		inFlight += window.Count(EventEntry.InFlight)
+		retrying += window.Count(EventEntry.hasFailed)
+		heldBack += int64(len(window) - len(window.Heads()))
+	}
+	return inFlight, retrying, heldBack
 }
 
 // causesOfLag returns the fields that EX-29 adds to a group. The model has no file, so no block is damaged.

@@ -41,7 +41,7 @@ var table = [...]struct {
 		surface.Failures, "seek", "delete_topic", surface.Describe, surface.CreateWith,
 	}},
 	Sending: {"sending", "event: send, order by key, delays, ids", []string{
-		"send", surface.SendMany, surface.Order, surface.Details, surface.Delay, surface.NotBefore,
+		"send", surface.SendMany, surface.Order, surface.Delay, surface.NotBefore,
 		surface.Delayed, surface.EndDelay, surface.ID, surface.Latest,
 		surface.Cancel, surface.CancelKeepingID, surface.SetIDWindow, surface.Forget,
 	}},

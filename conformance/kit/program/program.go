@@ -95,7 +95,7 @@ func Write(c *corpus.Case, name string) (string, error) {
 
 // unsupported are features that no program can use.
 var unsupported = slices.Concat([]string{
-	surface.JoinWith, surface.SettleWith, surface.Failures, surface.Order, surface.Details, surface.SendMany,
+	surface.JoinWith, surface.SettleWith, surface.Failures, surface.Order, surface.SendMany,
 	surface.Binary, surface.KafkaLimits, surface.MaxBytes,
 	surface.Retain, surface.CreateGroupAt, surface.SeekTo,
 }, surface.Watching, surface.UnmodelledFeatures)

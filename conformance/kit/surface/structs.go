@@ -61,12 +61,6 @@ var (
 		{"dead_letters", Int32}, {"in_flight", Bool}, {"since", Time},
 	}}
 
-	// TopicDetails is the result of details.
-	TopicDetails = &Struct{"topic details", []Param{{"delayed", Int32}, {"next_due", Time}, {"groups", List{GroupDetails}}}}
-	GroupDetails = &Struct{"group details", []Param{
-		{"name", Identifier}, {"order", String}, {"in_flight", Int32}, {"retrying", Int32}, {"held_back", Int32},
-	}}
-
 	// TopicStatus is the result of inspect. A missing time is 0, also in a PendingRecord.
 	TopicStatus = &Struct{"topic status", []Param{
 		{"partitions", Int32}, {"capacity", Int32}, {"full", Int32}, {"retained", Int64}, {"sent", Int64},

@@ -141,7 +141,6 @@ const (
 	Order        = "order"         // the option and the argument order exist
 	Delay        = "delay"         // the option delay exists
 	NotBefore    = "not_before"    // the option not_before exists
-	Details      = "details"       // the operation details exists
 	ID           = "id"            // the option id exists
 	Latest       = "latest"        // the option latest exists
 	Cancel       = "cancel"        // the operation cancel exists
@@ -309,10 +308,6 @@ var Systems = []System{
 			},
 			{
 				Name: "describe", Clause: "EX-11", Weight: 3, Returns: TopicDescription, Feature: Describe,
-				Params: []Param{topic}, Ownerless: true,
-			},
-			{
-				Name: "details", Clause: "EX-26", Weight: 2, Returns: TopicDetails, Feature: Details,
 				Params: []Param{topic}, Ownerless: true,
 			},
 			{

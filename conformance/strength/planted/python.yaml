@@ -297,10 +297,6 @@ bindings/python/src/eventbroker/_values/consumer_record.py:
   - {what: a record's keep acknowledges, at: 'delivery, «"keep"»)', to: '"ack"', test: tests/test_values.py::test_settlements}
   - {what: a record's fail retries, at: 'delivery, «"fail"»)', to: '"retry"', test: tests/test_values.py::test_settlements}
 
-bindings/python/src/eventbroker/_values/details.py:
-  - {what: details swaps in_flight and retrying, at: '*«(words.number() for _ in range(3))»', to: '(lambda a, b, c: (b, a, c))(*«»)'}
-  - {what: details swaps retrying and held_back, at: '*«(words.number() for _ in range(3))»', to: '(lambda a, b, c: (a, c, b))(*«»)'}
-
 bindings/python/src/eventbroker/_values/start.py:
   - {what: the start oldest is a time, at: '"oldest": «EVENT_START_OLDEST»', to: '1'}
   - {what: the start end is the oldest, at: '"end": «EVENT_START_END»', to: '0'}

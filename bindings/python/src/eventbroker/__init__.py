@@ -147,7 +147,6 @@ __all__ = [
     "ForkedError",
     "FullError",
     "GroupDescription",
-    "GroupDetails",
     "GroupPartition",
     "GroupRecordStatus",
     "GroupStatus",
@@ -173,7 +172,6 @@ __all__ = [
     "TimedOutError",
     "Topic",
     "TopicDescription",
-    "TopicDetails",
     "TopicHistory",
     "TopicStatus",
     "UnknownOutcomeError",
@@ -214,10 +212,10 @@ def _set_modules(names: dict[str, object]) -> None:
 
 def _import(name: str) -> object:
     """Import assign or _classes at their first use, so that importing the package is fast."""
-    if name == "Letter":  # only pickle asks for it
-        from ._values.old_pickles import Letter  # noqa: PLC0415
+    if name in ("GroupDetails", "Letter", "TopicDetails"):  # only pickle asks for them
+        from ._values import old_pickles  # noqa: PLC0415
 
-        return Letter
+        return getattr(old_pickles, name)
     if name not in (*__all__, *_FUNCTIONS, "Payload"):
         raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
     with _loading:

@@ -27,7 +27,6 @@ from ._values.description import (
     PartitionDescription,
     TopicDescription,
 )
-from ._values.details import GroupDetails, TopicDetails
 from ._values.payload import Payload  # typing.get_type_hints looks for it in the package
 from ._values.position import Position
 from ._values.record import BrokerRecord, DeadLetter
@@ -57,7 +56,6 @@ __all__ = [
     "EventBroker",
     "Failure",
     "GroupDescription",
-    "GroupDetails",
     "GroupPartition",
     "GroupRecordStatus",
     "GroupStatus",
@@ -80,7 +78,6 @@ __all__ = [
     "Taken",
     "Topic",
     "TopicDescription",
-    "TopicDetails",
     "TopicHistory",
     "TopicStatus",
 ]

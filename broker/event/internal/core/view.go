@@ -3,7 +3,6 @@ package core
 import (
 	"iter"
 	"maps"
-	"math/bits"
 	"slices"
 	"time"
 
@@ -176,42 +175,6 @@ func (w *window) describe(p *base.GroupPartition) {
 	if since != base.Never {
 		p.Since = time.UnixMilli(since)
 	}
-}
-
-// Details returns the numbers of delayed records, and of the records that each group is working on.
-func (v View) Details() base.TopicDetails {
-	t := v.topic
-	d := base.TopicDetails{Delayed: t.delays.len(), NextDue: t.delays.firstDue()}
-	for _, g := range t.groupList.sorted() {
-		d.Groups = append(d.Groups, g.details())
-	}
-	return d
-}
-
-func (g *group) details() base.GroupDetails {
-	d := base.GroupDetails{Name: g.name, Order: g.order(), InFlight: bits.OnesCount64(g.inFlight)}
-	switch {
-	case g.keys != nil:
-		d.InFlight = len(g.keys.inFlight)
-		for i := range g.keys.windows {
-			w := &g.keys.windows[i]
-			d.HeldBack += w.records + w.redeliveries - len(w.heads)
-			for _, e := range w.entries {
-				d.Retrying += min(e.Failures, 1)
-				if e.Key == 0 { // it is a head, but heads does not have it
-					d.HeldBack--
-				}
-			}
-		}
-	case g.deliveries != nil:
-		for _, p := range g.deliveries.progress {
-			d.Retrying += min(p.failures, 1)
-			if len(p.redeliveries) > 0 {
-				d.Retrying += min(p.redeliveries[0].Attempt, 1)
-			}
-		}
-	}
-	return d
 }
 
 // Progress returns what a service needs to know about its group. It fails if the group does not exist.

@@ -10,6 +10,11 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
+// Delays returns the number of delayed records, and when the earliest is due, or else the zero time.
+func (v View) Delays() (count int, nextDue time.Time) {
+	return v.topic.delays.len(), v.topic.delays.firstDue()
+}
+
 // Delayed yields at most limit delayed records of all partitions that come after this place, in their order (EX-41).
 func (v View) Delayed(afterDue, afterSequence int64, limit int) iter.Seq[base.DelayedRecord] {
 	return func(yield func(base.DelayedRecord) bool) {

@@ -3,6 +3,7 @@ package core
 import (
 	"cmp"
 	"iter"
+	"math/bits"
 	"sort"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
@@ -14,6 +15,38 @@ import (
 type GroupView struct {
 	topic *topicState
 	group *group
+}
+
+// Order returns the group's order.
+func (v GroupView) Order() base.Order { return v.group.order() }
+
+// Work counts the group's records that are in flight, that have a failed attempt, and that wait behind their key. It
+// reads no block.
+func (v GroupView) Work() (inFlight, retrying, heldBack int) {
+	g := v.group
+	inFlight = bits.OnesCount64(g.inFlight)
+	switch {
+	case g.keys != nil:
+		inFlight = len(g.keys.inFlight)
+		for i := range g.keys.windows {
+			w := &g.keys.windows[i]
+			heldBack += w.records + w.redeliveries - len(w.heads)
+			for _, e := range w.entries {
+				retrying += min(e.Failures, 1)
+				if e.Key == 0 { // it is a head, but heads does not have it
+					heldBack--
+				}
+			}
+		}
+	case g.deliveries != nil:
+		for _, p := range g.deliveries.progress {
+			retrying += min(p.failures, 1)
+			if len(p.redeliveries) > 0 {
+				retrying += min(p.redeliveries[0].Attempt, 1)
+			}
+		}
+	}
+	return inFlight, retrying, heldBack
 }
 
 // Counters returns the counters of the group's settlements.

@@ -15,11 +15,6 @@ func Describe(b *core.Broker, topic string) (base.TopicDescription, error) {
 	return read(b, topic, core.View.Describe)
 }
 
-// Details returns the facts about the topic that [Describe] leaves out.
-func Details(b *core.Broker, topic string) (base.TopicDetails, error) {
-	return read(b, topic, core.View.Details)
-}
-
 // Status sums up the topic and its groups (EX-29).
 func Status(b *core.Broker, topic string) (base.TopicStatus, error) {
 	return read(b, topic, topicStatus)
@@ -51,16 +46,14 @@ func read[Result any](b *core.Broker, topic string, from func(core.View) Result)
 
 func topicStatus(v core.View) base.TopicStatus {
 	description := v.Describe()
-	details := v.Details()
 	s := base.TopicStatus{
 		Partitions: len(description.Partitions),
 		Capacity:   v.Capacity(),
 		Full:       v.Full(),
-		Delayed:    details.Delayed,
-		NextDue:    details.NextDue,
 		Blocked:    v.Blocked(),
 		History:    history(v),
 	}
+	s.Delayed, s.NextDue = v.Delays()
 	s.HistoryCutAt = v.HistoryCutAt()
 	s.IDs, s.IDWindow = v.IDs()
 	s.Duplicates = v.Duplicates()
@@ -71,7 +64,7 @@ func topicStatus(v core.View) base.TopicStatus {
 	}
 	for i := range description.Groups {
 		g, _ := v.Group(description.Groups[i].Name)
-		s.Groups = append(s.Groups, groupStatus(v, g, &description.Groups[i], &details.Groups[i]))
+		s.Groups = append(s.Groups, groupStatus(v, g, &description.Groups[i]))
 	}
 	return s
 }
@@ -85,21 +78,17 @@ func history(v core.View) base.History {
 	return h
 }
 
-func groupStatus(
-	v core.View, g core.GroupView, description *base.GroupDescription, details *base.GroupDetails,
-) base.GroupStatus {
+func groupStatus(v core.View, g core.GroupView, description *base.GroupDescription) base.GroupStatus {
 	counters := g.Counters()
 	s := base.GroupStatus{
 		Name:         description.Name,
-		Order:        details.Order,
+		Order:        g.Order(),
 		Members:      description.Members,
-		InFlight:     details.InFlight,
-		Retrying:     details.Retrying,
-		HeldBack:     details.HeldBack,
 		Acknowledged: counters.Acknowledged,
 		Failed:       counters.Failed,
 		Reason:       counters.Reason,
 	}
+	s.InFlight, s.Retrying, s.HeldBack = g.Work()
 	if since := g.PausedSince(); since != 0 {
 		s.PausedSince = time.UnixMilli(since)
 	}

@@ -216,9 +216,9 @@ func TestFileMachine_AFullDiskLetsDueRecordsEnterOnlyAnEmptyPartition(t *testing
 		return due()
 	}
 	stillDelayed := func() int {
-		var details base.TopicDetails
-		f.call(protocol.Call{Op: "details"}, &details)
-		return details.Delayed
+		var status base.TopicStatus
+		f.call(protocol.Call{Op: "inspect"}, &status)
+		return status.Delayed
 	}
 	f.send(3, delayed)
 	f.now += 2000

@@ -59,9 +59,9 @@ func TestMoveWaits_DelayedRecords(t *testing.T) {
 			f.checkpoint()
 		}
 		f.setClock(-time.Hour)
-		details := f.machine.Try(f.entry(encodeFor(protocol.Call{Op: "details"}))).Result
-		var d base.TopicDetails
-		assert.NoError(t, codec.Latest.Decode(details.Value, &d))
+		status := f.machine.Try(f.entry(encodeFor(protocol.Call{Op: "inspect"}))).Result
+		var d base.TopicStatus
+		assert.NoError(t, codec.Latest.Decode(status.Value, &d))
 		assert.Equal(t, time.UnixMilli(f.now+60_000), d.NextDue)
 		for range 3 {
 			result = f.take(result.Records...)

@@ -114,7 +114,7 @@ func drawCall(r *rand.Rand, state *stored.State, session remote.Session, step in
 		c.Offset = max(g.Places[c.Partition].Committed+r.Int64N(20)-10, 0)
 		c.Seek = &remote.Seek{Partition: new(c.Partition), Offset: c.Offset}
 	case n < 35:
-		c.Op = oneOf(r, "poll", "poll", "ack", "retry", "describe", "details", "inspect", "failures", "leave")
+		c.Op = oneOf(r, "poll", "poll", "ack", "retry", "describe", "inspect", "failures", "leave")
 		c.Count = 2
 		c.Room = oneOf(r, base.AnyRoom, 3*base.RecordOverhead)
 		c.Offset = g.Places[c.Partition].Committed

@@ -11,6 +11,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
+	"github.com/eventbroker/eventbroker/broker/event/internal/inspect"
 	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
@@ -28,7 +29,7 @@ func TestReleasedLayout(t *testing.T) {
 		"create":       protocol.Created{},
 		"dead_letters": base.ConsumerRecord{},
 		"describe":     base.TopicDescription{},
-		"details":      base.TopicDetails{},
+		"details":      inspect.TopicDetails{},
 		"failures":     base.Failure{},
 		"inspect":      base.TopicStatus{},
 		"join":         base.Joined{},

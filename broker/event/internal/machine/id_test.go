@@ -166,10 +166,10 @@ func TestMoveWaits_To1970AndBack(t *testing.T) {
 	f.take()
 	f.call(protocol.Call{Op: "seek", Group: "g", Offset: 100}, nil)
 	f.settle(f.take(), base.Ack)
-	var details base.TopicDetails
-	f.call(protocol.Call{Op: "details"}, &details)
-	assert.Equal(t, 1, details.Delayed)
-	assert.Greater(t, details.NextDue.UnixMilli(), f.now)
+	var status base.TopicStatus
+	f.call(protocol.Call{Op: "inspect"}, &status)
+	assert.Equal(t, 1, status.Delayed)
+	assert.Greater(t, status.NextDue.UnixMilli(), f.now)
 }
 
 // The other processes of a file know only the calls that had an effect.

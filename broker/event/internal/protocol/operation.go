@@ -87,7 +87,7 @@ var (
 	Topics      = define(1, "topics", Reads, nil)
 	Groups      = define(1, "groups", Reads, nil)
 	Describe    = define(1, "describe", Reads, nil)
-	Details     = define(4, "details", Reads, nil)
+	Details     = define(4, "details", Reads, nil).through(8)
 	DeadLetters = define(1, "dead_letters", Reads, nil).through(8)
 	Failures    = define(3, "failures", Reads, nil)
 	Backlog     = define(1, "backlog", Reads, nil)

@@ -130,8 +130,8 @@ func (m *member) fill(kind string, records int) error {
 		if err != nil {
 			return err
 		}
-		details, err := m.broker.Details(topic)
-		if err != nil || details.Groups[0].HeldBack == records-1 {
+		status, err := m.broker.Inspect(topic)
+		if err != nil || status.Groups[0].HeldBack == records-1 {
 			return err
 		}
 	}

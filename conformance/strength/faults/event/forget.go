@@ -105,8 +105,8 @@ var endedDelays = []fault{
 	}, {
 		What: "end_delays counts the records that are due already.",
 		Around: faults.After(func(e *model.Event, c call, _ any) any {
-			details, _ := faults.Do(e, c.As("details"))
-			return details.(map[string]any)["delayed"]
+			status, _ := faults.Do(e, c.As("inspect"))
+			return status.(map[string]any)["delayed"]
 		}, "end_delays"),
 	}, {
 		What: "end_delays goes through the records by partition, and not by the time at which they are due.",

@@ -42,7 +42,6 @@ from eventbroker._values.batch import (
     encode_settlement,
 )
 from eventbroker._values.description import read_description, read_names
-from eventbroker._values.details import read_details
 from eventbroker._values.partitions import to_partitions
 from eventbroker._values.payload import Payload
 from eventbroker._values.result_reader import ResultReader
@@ -66,7 +65,6 @@ if TYPE_CHECKING:
         Settlement,
     )
     from eventbroker._values.description import TopicDescription
-    from eventbroker._values.details import TopicDetails
     from eventbroker._values.results import PendingRecord, TopicHistory
     from eventbroker._values.rules import Order
     from eventbroker._values.start import Start
@@ -349,25 +347,6 @@ class AdvancedEventBroker(SpecifiedEventBroker[Payload]):
         """For operators: return a topic and its groups at one instant. Raises like groups()."""
         frame = call_with_buffer(abi.event_describe, self._encode(topic), read_bytes)
         return read_description(frame)
-
-    def details(self, topic: str) -> TopicDetails:
-        """For operators: return what describe does not show, at one instant. Raises like groups().
-
-        >>> from eventbroker import EventBroker
-        >>> with EventBroker(10) as broker:
-        ...     broker.create("orders", 1)
-        ...     broker.create_group("orders", "billing", order="key")
-        ...     broker.send("orders", "remind", not_before=4_000_000_000)
-        ...     details = broker.details("orders")
-        True
-        True
-        Position(partition=0, offset=-2)
-        >>> details.delayed, details.next_due
-        (1, 4000000000.0)
-        >>> details.groups
-        [GroupDetails(name='billing', order='key', in_flight=0, retrying=0, held_back=0)]
-        """
-        return read_details(call_with_buffer(abi.event_details, self._encode(topic), read_bytes))
 
     def pending(
         self, topic: str, group: str, max_records: int = 100
@@ -676,7 +655,6 @@ class AdvancedEventBroker(SpecifiedEventBroker[Payload]):
     atopics = awaitable(topics)
     agroups = awaitable(groups)
     adescribe = awaitable(describe)
-    adetails = awaitable(details)
     apending = awaitable(pending)
     apeek = awaitable(peek)
     adelayed = awaitable(delayed)

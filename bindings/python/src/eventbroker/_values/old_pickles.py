@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from .record import DeadLetter
 
@@ -29,6 +29,27 @@ class Letter:
 
     def __new__(cls, *fields: Any) -> Any:
         return DeadLetter("", *fields)
+
+
+class GroupDetails(NamedTuple):
+    """A group of a pickled TopicDetails. A GroupStatus has the same fields, and more."""
+
+    name: str
+    order: str
+    in_flight: int
+    retrying: int
+    held_back: int
+
+
+class TopicDetails(NamedTuple):
+    """A pickled result of details. It is no TopicStatus, whose other fields would be invented."""
+
+    delayed: int
+    next_due: float | None
+    groups: list[GroupDetails]
+
+
+GroupDetails.__module__ = TopicDetails.__module__ = "eventbroker"  # as in their pickles
 
 
 def load_producer_record(record: object, state: dict[str, Any]) -> None:

@@ -327,10 +327,10 @@ class ApiTest {
 
     @Test
     void aDelayIsRoundedUp() {
-        assertNull(broker.details("t").nextDue());
+        assertNull(broker.inspect("t").nextDue());
         Instant time = Instant.parse("9000-01-01T00:00:00Z");
         broker.send("t", "a", new SendOptions().notBefore(time.plusNanos(1)));
-        assertEquals(time.plusMillis(1), broker.details("t").nextDue());
+        assertEquals(time.plusMillis(1), broker.inspect("t").nextDue());
         var shortest = new SendOptions().delay(Duration.ofNanos(1));
         assertEquals(EventBroker.DELAYED, broker.send("t", "b", shortest).offset());
     }

@@ -210,7 +210,7 @@ class HandlerResultTest {
         var pending = new Pending();
         try (var service = broker.serve("t", "g", once, _ -> List.of(failedFuture(down), pending))) {
             pending.awaited.get();
-            assertEquals(1, broker.details("t").groups().getFirst().inFlight());
+            assertEquals(1, broker.inspect("t").groups().getFirst().inFlight());
             pending.complete(null);
             var thrown = assertThrows(CompletionException.class, () -> service.waitIdle(HANG_LIMIT));
             assertSame(down, thrown.getCause());

@@ -35,7 +35,7 @@ class HistoryTest {
         assertEquals(1, broker.inspect("t").groups().getFirst().lag());
         assertEquals(
                 EventBroker.Order.PARTITION,
-                broker.details("t").groups().getFirst().order());
+                broker.inspect("t").groups().getFirst().order());
     }
 
     @Test

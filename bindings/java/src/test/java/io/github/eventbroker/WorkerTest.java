@@ -161,7 +161,7 @@ class WorkerTest {
         var loop = records.batches(2, Duration.ofHours(1)).iterator();
         assertThrows(IllegalStateException.class, records::iterator);
         var task = start(virtual, () -> !loop.hasNext() && Thread.interrupted());
-        eventually(() -> broker.details("t").groups().getFirst().inFlight() == 1);
+        eventually(() -> broker.inspect("t").groups().getFirst().inFlight() == 1);
         assertTrue(task.looping().interrupt().result());
         assertRemaining("b1");
     }
