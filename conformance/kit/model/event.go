@@ -23,6 +23,7 @@ type Event struct {
 	// MayHaveSegments says that a history has been so large that a broker may drop other records than the model
 	// (EX-46).
 	MayHaveSegments bool
+	hadLargeHistory bool
 }
 
 // An EventTopic has partitions by number and groups by name.

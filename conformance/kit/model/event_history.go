@@ -12,7 +12,7 @@ const exactHistory = 16_384
 // An EventRetention has the limits of a history (EX-44). No time passes in the model, so Duration drops no record.
 type EventRetention struct{ Duration, MaxBytes int64 }
 
-// IsOn reports whether the history has a limit. Without one, it keeps nothing.
+// IsOn reports whether the history has a limit. Without one, it keeps only unsettled records (EX-62).
 func (r EventRetention) IsOn() bool { return r != EventRetention{} }
 
 // isExceededBy reports whether the history has max_bytes, and this size is larger.
@@ -33,7 +33,7 @@ func (e *Event) retain(c eventCall) any {
 	changed := topic.Retention != c.retention
 	topic.Retention = c.retention
 	e.trim(topic)
-	if !topic.Retention.IsOn() && len(topic.Entered) == 0 {
+	if changed && !topic.Retention.IsOn() {
 		topic.IsCut = false
 	}
 	return changed
@@ -79,27 +79,42 @@ func (e *Event) enterHistory(topic *EventTopic, p int, record EventRecord) {
 	e.trim(topic)
 }
 
-// trim drops counted records while they exceed max_bytes. Without a limit, it drops all that it can (EX-45).
+// trim drops counted records while they exceed max_bytes. Without a limit, it drops all that a new group does not
+// need (EX-45, EX-62).
 func (e *Event) trim(topic *EventTopic) {
 	isOn := topic.Retention.IsOn()
-	if isOn && topic.HistoryBytes() > exactHistory {
-		e.MayHaveSegments = true
+	e.hadLargeHistory = e.hadLargeHistory || topic.HistoryBytes() > exactHistory
+	if isOn {
+		e.dependOnSegments()
 	}
 	may := func(topic *EventTopic, p int) bool {
-		return topic.CanDrop(p) && (!isOn || len(e.countedHistory(topic, p)) > 0)
+		if isOn {
+			return topic.CanDrop(p) && len(e.countedHistory(topic, p)) > 0
+		}
+		return topic.CanDrop(p) && !e.Rules.KeepsForNewGroup(e, topic, p)
 	}
 	for !isOn || topic.Retention.isExceededBy(e.CountedBytes(topic)) {
 		p, can := e.Rules.Droppable(topic, may)
 		if !can {
 			return
 		}
+		if log := topic.Partitions[p]; log.Unsettled == len(log.History) {
+			e.dependOnSegments()
+		}
 		topic.drop(p)
 		topic.IsCut = false
 	}
 }
 
+// dependOnSegments precedes a step whose effect depends on the segments of a large history. A history without limits
+// is exact at any size, until it drops an unsettled record (EX-62).
+func (e *Event) dependOnSegments() { e.MayHaveSegments = e.MayHaveSegments || e.hadLargeHistory }
+
 // evictHistory drops records while the histories and the broker together have at least the option max_bytes (EX-45).
 func (e *Event) evictHistory() {
+	if e.MaxBytes > 0 && e.HistoryBytes() > 0 {
+		e.dependOnSegments()
+	}
 	for e.MaxBytes > 0 && e.Rules.Stored(e)+e.HistoryBytes() >= e.MaxBytes {
 		var largest *EventTopic
 		var partition int
@@ -114,7 +129,7 @@ func (e *Event) evictHistory() {
 			return
 		}
 		largest.drop(partition)
-		largest.IsCut = true
+		largest.IsCut = largest.Retention.IsOn()
 	}
 }
 

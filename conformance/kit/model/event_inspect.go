@@ -126,7 +126,7 @@ func (e *Event) causesOfLag(topic *EventTopic, g *EventGroup) map[string]any {
 		if e.hasFullWindow(log, g, p) {
 			fullWindows++
 		}
-		isReplaying = isReplaying || g.isInHistory(log, p)
+		isReplaying = isReplaying || g.isInHistory(topic, p)
 		if records := g.unsettled(topic, p); len(records) > 0 && records[0].Attributes != "" {
 			since, isCertain := log.waitingSince(records[0])
 			waits = append(waits, since)
@@ -154,8 +154,13 @@ func (e *Event) hasFullWindow(log *EventPartition, g *EventGroup, p int) bool {
 	return int64(len(w))-w.Count(EventEntry.isLetter) >= e.Capacity || isCrowded
 }
 
-// isInHistory reports whether the first record that the group has not settled comes from the history.
-func (g *EventGroup) isInHistory(log *EventPartition, p int) bool {
+// isInHistory reports whether the first record that the group has not settled comes from the history. The
+// unsettled records of a history without limits do not count (EX-62).
+func (g *EventGroup) isInHistory(topic *EventTopic, p int) bool {
+	log := topic.Partitions[p]
+	if !topic.Retention.IsOn() && g.window(p).describe(g.Cursors[p].Committed).Committed >= log.firstUnsettled() {
+		return false
+	}
 	isReplayed := func(entry EventEntry) bool { return entry.Replayed }
 	return g.Cursors[p].Committed < earliestRetained(log) || slices.ContainsFunc(g.window(p), isReplayed)
 }

@@ -108,6 +108,8 @@ type EventRules struct {
 
 	// BeginsReplay reports whether moving a group to the offset begins a replay of the partition (EX-50).
 	BeginsReplay func(e *Event, topic *EventTopic, partition int, offset int64) bool
+	// KeepsForNewGroup reports whether a history without limits keeps the first record of a partition (EX-62).
+	KeepsForNewGroup func(e *Event, topic *EventTopic, partition int) bool
 	// HistoryHasRoom reports whether replayed partitions may exceed their capacity.
 	HistoryHasRoom func(*EventTopic) bool
 	// CrowdsReplay reports whether the history must drop a record before the partition takes a new record.
@@ -164,15 +166,16 @@ func CorrectEventRules() EventRules {
 		GivesWay:       isKeyedRecord,
 		Margin:         func(maxBytes int64) int64 { return maxBytes / 8 },
 
-		HistoryDuration: Range{0, 315_360_000_000},
-		Droppable:       enteredFirst,
-		StartOffset:     firstSince,
-		AsksFor:         arrivedSince,
-		StaysUnsettled:  isUncommitted,
-		Exempt:          allLeft,
-		BeginsReplay:    isInThePast,
-		HistoryHasRoom:  isBelowItsSize,
-		CrowdsReplay:    exceedsTogether,
+		HistoryDuration:  Range{0, 315_360_000_000},
+		Droppable:        enteredFirst,
+		StartOffset:      firstSince,
+		AsksFor:          arrivedSince,
+		StaysUnsettled:   isUncommitted,
+		Exempt:           allLeft,
+		BeginsReplay:     isInThePast,
+		KeepsForNewGroup: isWithinSurplus,
+		HistoryHasRoom:   isBelowItsSize,
+		CrowdsReplay:     exceedsTogether,
 	}
 }
 

@@ -45,9 +45,20 @@ func allLeft(topic *EventTopic, p int) int {
 	return min(int(left), log.Unsettled)
 }
 
-// countedHistory returns the records of a partition's history without the exempt ones.
+// isWithinSurplus reports whether a history without limits keeps the partition's first record: it is unsettled, and at
+// most as many records as the capacity are not exempt (EX-62). The model's histories never reach the limit of bytes.
+func isWithinSurplus(e *Event, topic *EventTopic, p int) bool {
+	log := topic.Partitions[p]
+	return log.Unsettled == len(log.History) && int64(log.Unsettled-e.Rules.Exempt(topic, p)) <= e.Capacity
+}
+
+// countedHistory returns the records of a partition's history without the exempt ones. A history without limits counts
+// no unsettled record (EX-48).
 func (e *Event) countedHistory(topic *EventTopic, p int) []EventRecord {
 	history := topic.Partitions[p].History
+	if !topic.Retention.IsOn() {
+		return history[:len(history)-topic.Partitions[p].Unsettled]
+	}
 	return history[:len(history)-e.Rules.Exempt(topic, p)]
 }
 

@@ -226,7 +226,7 @@ broker/event/internal/core:
     group.wakeHolders: {survivors: 2, why: the loop wakes the same members; only needless calls}
     entryQueue.Less: {survivors: 2, why: no two entries are equal}
     keyState.admit: {survivors: 1, why: "any change of the count will do"}
-    keyState.nextEntry: {survivors: 1, why: "gap: that a checkpoint does not write the record again"}
+    keyState.readNext: {survivors: 1, why: "gap: that a checkpoint does not write the record again"}
     window.holdBack: {survivors: 3, why: "only frees memory; gap: the estimate for a new backlog"}
     window.popBacklog: {survivors: 3, why: "only frees memory; the hint only saves reading blocks"}
     Broker.Retain: {survivors: 4, why: "any early time will do; gap: the estimate for a new history"}

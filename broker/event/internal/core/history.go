@@ -2,6 +2,7 @@ package core
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
@@ -9,7 +10,7 @@ import (
 )
 
 // A history keeps the records that every group has acknowledged, so that a group can read them again (EX-44). Without a
-// history, the topic deletes these records at once.
+// history, the topic deletes these records at once. A topic needs one if it has limits, or a group ordered by key.
 //
 // Copying each record to a second store would slow down every acknowledgement. So the records stay in their partition's
 // log, and only a border moves. The history describes the records before that border in segments. A segment knows its
@@ -31,11 +32,13 @@ import (
 //   - No group has a committed offset below oldest().
 //   - The bytes of a record in the log count either for the topic's account or for the history.
 //
-// This file lets records enter. history_drop.go drops them, history_unsettled.go has the rules for order by key, and
-// history_replay.go has the rules for a group that reads the past.
+// This file lets records enter. history_drop.go drops them, history_unsettled.go and history_without_limits.go have
+// the rules for order by key, and history_replay.go has the rules for a group that reads the past.
 type history struct {
 	stored.History       // its fields Partitions and Open are nil, because each partition has its own part
 	bytes          int64 // the sum over the segments of all partitions
+
+	estimated []int // by partition: the number of segments that [Replicated.Estimate] has counted
 
 	// No segment expires before firstExpiry. It may be too early, and may differ between replicas, because it only
 	// saves searches. Set it to 0 to make the next trim search.
@@ -72,19 +75,20 @@ func (b *Broker) Retain(topic string, r base.Retention) (bool, error) {
 	}
 	t.history.dropExpired() // first, because a longer duration must bring back no expired record
 	if t.history == nil {
-		for i := range t.partitions { // first, because it may find a damaged block
-			t.partitions[i].resetFreed()
-		}
-		t.openHistory(stored.History{})
+		t.beginHistory()
 		t.replicated.estimateSegments(len(t.partitions) + 1)
-		for i := range t.partitions {
-			t.partitions[i].countRetained()
-		}
 	}
 	t.history.Duration = r.Duration.Milliseconds()
 	t.history.MaxBytes = r.MaxBytes
 	t.history.firstExpiry = 0
-	t.history.trim(b.callTime())
+	if t.history.keepsOnlyUnsettled() {
+		t.history.CutAt = 0
+		for i := range t.partitions {
+			t.history.admitUnsettled(&t.partitions[i])
+		}
+	} else {
+		t.history.trim(b.callTime())
+	}
 	t.closeHistoryIfUnused()
 	if t.groupList.replayed() != 0 {
 		t.publishWaiting() // a larger history has more room for a replay
@@ -118,6 +122,17 @@ func (h *history) retention() base.Retention {
 	return base.Retention{Duration: time.Duration(h.Duration) * time.Millisecond, MaxBytes: h.MaxBytes}
 }
 
+// beginHistory gives the topic an empty history without limits.
+func (t *topicState) beginHistory() {
+	for i := range t.partitions { // first, because it may find a damaged block
+		t.partitions[i].resetFreed()
+	}
+	t.openHistory(stored.History{})
+	for i := range t.partitions {
+		t.partitions[i].countRetained()
+	}
+}
+
 // openHistory gives the topic a history. saved is the zero value for a new history.
 func (t *topicState) openHistory(saved stored.History) {
 	onTimer := func(t *topicState) {
@@ -128,6 +143,7 @@ func (t *topicState) openHistory(saved stored.History) {
 	}
 	t.history = &history{
 		History:    saved,
+		estimated:  make([]int, len(t.partitions)),
 		timerAt:    base.Never,
 		topicName:  t.name,
 		partitions: t.partitions,
@@ -154,8 +170,9 @@ func (t *topicState) openHistory(saved stored.History) {
 }
 
 // closeHistoryIfUnused removes a history without limits once it is empty. Until then, a group still needs its records.
+// It stays for a group ordered by key, which would begin it again with its next record.
 func (t *topicState) closeHistoryIfUnused() {
-	if t.history.HasLimit() || t.history.bytes > 0 {
+	if t.history.HasLimit() || t.history.bytes > 0 || (t.groupList.isAnyByKey() && t.replicated.keepsUnsettled()) {
 		return
 	}
 	t.history.stopTimer()
@@ -176,17 +193,24 @@ func (h *history) count(bytes int64) {
 // admit lets the partition's records enter that every group has acknowledged, and then enforces the limits. Call it
 // whenever a group has moved in the partition, also if no record can enter, because a segment may have waited for that.
 func (h *history) admit(p *partition) {
+	if h.keepsOnlyUnsettled() {
+		h.admitUnsettled(p)
+		return
+	}
 	now := h.clock.callTime()
 	passed := p.firstCommitted()
 	p.markSettled(now)
 	// A topic without groups keeps its retained records (EB-14).
 	for len(*h.groups) > 0 && p.earliest() < passed {
-		h.enter(p, p.nextSegment(passed), now)
+		h.enter(p, p.nextSegment(passed, 0), now)
 		p.markSettled(now)
 		h.trim(now) // at once, so that a small history never has long segments
 	}
 	h.trim(now)
 }
+
+// spareSegments is the least number of segments by which the array of a partition grows.
+const spareSegments = 32
 
 // enter moves the earliest retained records into the history, as a new segment or as a part of the last segment.
 func (h *history) enter(p *partition, segment stored.Segment, now int64) {
@@ -215,8 +239,15 @@ func (h *history) enter(p *partition, segment stored.Segment, now int64) {
 	if len(p.segments) == 0 { // firstExpiry covers only the partitions that had a segment
 		h.firstExpiry = 0
 	}
+	if len(p.segments) == cap(p.segments) { // dropSegment uses up the array, so a short list would often be copied
+		p.segments = slices.Grow(p.segments, spareSegments)
+	}
 	p.segments = append(p.segments, segment)
-	h.replicated.estimateSegments(1)
+	// Segments come and go with each record, so a file reserves disk only for the most that the partition has had.
+	if n := len(p.segments); n > h.estimated[p.index] {
+		h.replicated.estimateSegments(n - h.estimated[p.index])
+		h.estimated[p.index] = n
+	}
 }
 
 // isPeriodOver reports whether records with this many bytes begin a new [stored.HistoryPeriod].

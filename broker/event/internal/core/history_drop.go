@@ -14,6 +14,7 @@ import (
 //
 //	a segment is older than Duration       dropOldSegments
 //	the history is larger than MaxBytes    trim
+//	it has no limits                       dropUnneeded
 //	the broker has reached its max_bytes   budget.evictHistory
 //	the disk is full                       Replicated.ShedHistory
 //	a replay needs the room                evictForReplay
@@ -39,7 +40,7 @@ func (h *history) trim(now int64) {
 		h.scheduleExpiry(h.firstExpiry)
 	}
 	for h.isTooLarge() {
-		p := h.nextToDrop(h.HasLimit()) // without limits, exempt records go, too
+		p := h.nextToDrop(h.HasLimit()) // by the old rule without limits, exempt records go, too
 		if p == nil {
 			return
 		}
@@ -48,8 +49,8 @@ func (h *history) trim(now int64) {
 	}
 }
 
-// isTooLarge reports whether the history exceeds MaxBytes. A history without any limit is always too large, because it
-// should keep nothing.
+// isTooLarge reports whether the history exceeds MaxBytes. A history without any limit comes here only before
+// [Replicated.keepsUnsettled], and is then always too large.
 func (h *history) isTooLarge() bool {
 	if h.MaxBytes == 0 {
 		return !h.HasLimit()
@@ -208,7 +209,7 @@ func dropFromLargest(histories iter.Seq[*history]) int64 {
 	if largest == nil {
 		return 0
 	}
-	if largest.replicated.remembersCuts() {
+	if largest.replicated.remembersCuts() && !largest.keepsOnlyUnsettled() {
 		largest.CutAt = max(largest.clock.callTime(), 1) // 0 would mean never
 	}
 	bytes := from.dropSegment()

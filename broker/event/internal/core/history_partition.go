@@ -15,8 +15,8 @@ import (
 
 // nextSegment returns a segment for the earliest retained record. passed is the lowest committed offset. If all groups
 // have passed the block of that record, the segment may cover the rest of the block without reading it. So a long seek
-// is fast, and can pass damage.
-func (p *partition) nextSegment(passed int64) stored.Segment {
+// is fast, and can pass damage. The caller drops the records below droppedBelow at once.
+func (p *partition) nextSegment(passed, droppedBelow int64) stored.Segment {
 	t := p.topic
 	offset := p.earliest()
 	if !p.log.Has(offset) {
@@ -28,7 +28,8 @@ func (p *partition) nextSegment(passed int64) stored.Segment {
 		span := q.SpanOf(offset)
 		// A skipped block has no known arrivals, and is dropped whole. A small history must be exact (EX-46).
 		isWorthSkipping := span.First == offset && span.Count > 1 && stored.MaxPeriodBytes(t.history.bytes) > 0
-		if span.End() <= passed && (isWorthSkipping || t.groupList.isAnyQuarantined(p.index)) {
+		isDropped := span.End() <= droppedBelow
+		if span.End() <= passed && (isWorthSkipping || isDropped || t.groupList.isAnyQuarantined(p.index)) {
 			return stored.Segment{End: span.End(), Bytes: p.retainedBytesOf(span), Latest: base.Never}
 		}
 	}
@@ -100,7 +101,11 @@ func (p *partition) startOf(segment int) int64 {
 // the history must no longer count.
 func (p *partition) dropSegment() int64 {
 	segment := p.segments[0]
-	p.segments = p.segments[1:]
+	if len(p.segments) == 1 {
+		p.segments = p.segments[:0] // keeps the array; otherwise a group that keeps up would allocate for each record
+	} else {
+		p.segments = p.segments[1:]
+	}
 	if q := p.onDisk; q != nil {
 		freed := q.Freed + int(segment.Bytes)
 		for len(q.Blocks) > 0 && q.Blocks[0].End() <= segment.End {

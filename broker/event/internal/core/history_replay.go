@@ -88,9 +88,9 @@ func (h *history) replayed() (partitions uint64, bytes int64) {
 }
 
 // evictForReplay drops segments to make room for a record that exceeds the capacity of a replayed partition. Call it
-// before each record enters a log.
+// before each record enters a log, if the history has MaxBytes.
 func (h *history) evictForReplay(to *partition) {
-	if to.retained() < h.limits.capacity || h.MaxBytes == 0 {
+	if to.retained() < h.limits.capacity {
 		return
 	}
 	replayed, bytes := h.replayed()

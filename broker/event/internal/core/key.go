@@ -385,7 +385,10 @@ func (k *keyState) removePending(e *entry) {
 
 // trimAfterHead trims the history if it may have waited for a record that has just left the window.
 func (p *partition) trimAfterHead(w *window) {
-	if p.unsettled > 0 || (p.topic.history != nil && w.holdsHistory) {
+	switch h := p.topic.history; {
+	case h.keepsOnlyUnsettled():
+		h.dropUnneeded(p)
+	case p.unsettled > 0 || (h != nil && w.holdsHistory):
 		p.trim()
 	}
 }

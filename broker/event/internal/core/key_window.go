@@ -29,7 +29,7 @@ func (c *moveCount) add(size int) {
 func (c moveCount) isEnough() bool { return c.records >= maxMovedRecords || c.bytes >= maxMovedBytes }
 
 // A window has the records of one partition that a group ordered by key has read from the log, and has not
-// settled (EX-23). They need not stay in the log, so a record in a back-off does not make the partition full.
+// settled (EX-23). They are no longer retained, so a record in a back-off does not make the partition full.
 //
 // The first record of each key is its head, and so is every record without a key. Only heads are delivered.
 // Only heads are in a queue, too, so a key with many records slows down no call.
@@ -217,7 +217,8 @@ func (k *keyState) hasFullWindow(partition int) bool {
 // admit moves the partition's next record into the window. It returns the record's size.
 func (k *keyState) admit(partition int) (size int, isHeldBack bool) {
 	w := &k.windows[partition]
-	e := k.nextEntry(partition)
+	var e entry
+	k.readNext(&e, partition)
 	*k.progressCount++
 	if e.Letter {
 		k.group.deliveries.dropRedelivery(w.source)
@@ -236,6 +237,9 @@ func (k *keyState) admit(partition int) (size int, isHeldBack bool) {
 		isHeldBack = true
 	} else {
 		k.addEntry(&e)
+	}
+	if t := w.source.topic; t.history == nil && k.replicated.keepsUnsettled() {
+		t.beginHistory() // keeps the record for a new group (EX-62)
 	}
 	w.source.commit(k.group) // last, because the history must find the record in the window
 	return e.Size, isHeldBack
@@ -262,10 +266,11 @@ func (k *keyState) addEntry(e *entry) bool {
 	return true
 }
 
-// nextEntry returns an entry for the partition's first redelivery, or for its next record if it has no redelivery.
-func (k *keyState) nextEntry(partition int) entry {
+// readNext fills an empty entry with the partition's first redelivery, or with its next record if it has no
+// redelivery. An entry is large, so returning it would be slow.
+func (k *keyState) readNext(e *entry, partition int) {
 	p := k.windows[partition].source
-	e := entry{partition: partition}
+	e.partition = partition
 	e.Offset = k.group.committed[partition]
 	if d := k.group.deliveries; d.toRedeliver&base.Bit(partition) != 0 {
 		first := d.firstRedelivery(p)
@@ -279,7 +284,6 @@ func (k *keyState) nextEntry(partition int) entry {
 	}
 	e.Key = e.record.KeyHash()
 	e.Size = e.record.Size()
-	return e
 }
 
 func (w *window) holdBack(head *entry, held stored.Numbered) {

@@ -21,6 +21,12 @@ func (r *Replicated) SetMaxBytes(limit int64) (remote.LimitChange, error) {
 
 func (r *Replicated) checkMaxBytes(limit int64) error {
 	b := r.Broker.budget
+	var histories int64
+	for _, h := range r.histories() {
+		if !h.keepsOnlyUnsettled() {
+			histories += h.bytes
+		}
+	}
 	switch {
 	case r.isFile():
 		return base.Invalid("max_bytes", "a file keeps the limit that it was created with")
@@ -32,9 +38,9 @@ func (r *Replicated) checkMaxBytes(limit int64) error {
 	case limit <= b.usage.all:
 		return base.Invalid("max_bytes", "%d would make the broker full, because it stores %d bytes; "+
 			"work them off first", limit, b.usage.all)
-	case limit <= b.usage.all+b.historyBytes:
+	case limit <= b.usage.all+histories:
 		return base.Invalid("max_bytes", "%d would cut the histories short, because the broker stores %d bytes with "+
-			"them; make them smaller with `eventbroker retain` first", limit, b.usage.all+b.historyBytes)
+			"them; make them smaller with `eventbroker retain` first", limit, b.usage.all+histories)
 	}
 	return nil
 }

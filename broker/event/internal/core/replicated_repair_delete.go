@@ -19,7 +19,7 @@ func (r *Replicated) PlanDelete(topic, name string) (remote.Deletion, error) {
 		l.Accepted += t.partitions[i].end()
 		if name == "" {
 			l.Records += t.partitions[i].retained()
-			l.History += t.partitions[i].earliest() - t.partitions[i].oldest()
+			l.History += t.partitions[i].replayEnd() - t.partitions[i].firstReadable()
 		}
 	}
 	for _, g := range t.groups {

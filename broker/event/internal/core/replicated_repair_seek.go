@@ -103,7 +103,7 @@ func (t *topicState) recountSeek(g *group, s *remote.Seek) (steps []remote.SeekS
 	for _, plan := range s.Agreed {
 		i := plan.Partition
 		if t.history != nil && s.To != remote.ToOffset { // it may drop records while the operator reads the plan
-			plan.To = max(plan.To, t.partitions[i].oldest())
+			plan.To = max(plan.To, t.partitions[i].firstReadable())
 		}
 		// Workers go on while the operator reads the plan, so its counts are out of date. If they have passed the
 		// target of a skip, the same offset would now rewind the group, to which the operator has not agreed.
@@ -135,7 +135,7 @@ func (g *group) isFailing(p base.GroupPartition) bool {
 
 // offsetFault says why a group cannot continue at the offset (EX-09), or returns "" if it can.
 func (p *partition) offsetFault(offset int64) string {
-	earliest := p.oldest()
+	earliest := p.firstReadable()
 	end := p.end()
 	if earliest <= offset && offset <= end {
 		return ""

@@ -20,7 +20,8 @@ func (b *Broker) Seek(topic, group string, partition int, offset int64) (base.Fo
 	t.history.dropExpired()
 	p := &t.partitions[partition]
 	// The offset is validated first, so a wrong offset is an error also if the group does not exist.
-	if err := broker.CheckRange("offset", int(offset), int(p.oldest()), int(p.end())); err != nil || g == nil {
+	err = broker.CheckRange("offset", int(offset), int(p.firstReadable()), int(p.end()))
+	if err != nil || g == nil {
 		return base.Found{}, err
 	}
 	to := base.Position{Partition: partition, Offset: offset}

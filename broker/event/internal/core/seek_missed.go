@@ -8,6 +8,7 @@ import (
 )
 
 // missedBy counts what these new groups miss in a set of partitions, because only windows still have it (EX-57).
+// That needs a history that has given way, or a window from before [Replicated.keepsUnsettled].
 func (t *topicState) missedBy(partitions uint64, added ...*group) base.Missed {
 	if len(added) == 0 {
 		return base.Missed{}
@@ -62,7 +63,7 @@ func (t *topicState) asksForAll(start int64, to []base.Position) (partitions uin
 		return 0
 	}
 	for _, p := range to {
-		if p.Offset == t.partitions[p.Partition].oldest() {
+		if p.Offset == t.partitions[p.Partition].firstReadable() {
 			partitions |= base.Bit(p.Partition)
 		}
 	}

@@ -33,10 +33,15 @@ func (t *topicState) findStart(start int64) []base.Position {
 func (p *partition) offsetAt(at, from int64) int64 {
 	switch at {
 	case 0:
-		return p.oldest()
+		return p.firstReadable()
 	case base.End:
 		return p.end()
 	}
+	return max(p.search(at, from), p.firstReadable())
+}
+
+// search is offsetAt for a time, in the whole log.
+func (p *partition) search(at, from int64) int64 {
 	start := stored.Start{Time: at, From: from, UntimedFrom: p.untimedFrom(at)}
 	if p.onDisk != nil {
 		if offset, found := start.Find(p.useBlocks(0), p.onDisk, p.topic.name, p.index); found {
@@ -111,7 +116,7 @@ func (w *window) findStart(c *clock, at, limit int64) int64 {
 // such a record, the seek fails. But if it asks for exactly what the group gets anyway, the group stays where it is.
 func (t *topicState) seekTarget(g *group, p *partition, committed, start int64) (offset int64, stays bool, err error) {
 	offset = p.offsetAt(start, 0)
-	oldest := p.oldest()
+	oldest := p.firstReadable()
 	if start == base.End || committed >= oldest { // the seek skips everything, or no record is window-only
 		return offset, false, nil
 	}

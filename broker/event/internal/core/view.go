@@ -87,7 +87,7 @@ func (v View) Group(name string) (GroupView, bool) {
 func (v View) Records(partition int, from int64) iter.Seq[base.ConsumerRecord] {
 	p := &v.topic.partitions[partition]
 	return func(yield func(base.ConsumerRecord) bool) {
-		for offset := max(from, p.startOf(v.firstShown(p))); offset < p.end(); offset++ {
+		for offset := max(from, v.oldest(p)); offset < p.end(); offset++ {
 			if !yield(p.consumerRecord(offset, p.record(offset))) {
 				return
 			}

@@ -76,10 +76,11 @@ func (v GroupView) HasFullWindow(partition int) bool {
 // Replays reports whether the group's first record of the partition has come from the history. committed is the offset
 // that [View.Describe] has returned.
 func (v GroupView) Replays(partition int, committed int64) bool {
+	isInPast := committed < v.topic.partitions[partition].replayEnd()
 	if k := v.group.keys; k != nil {
-		return committed < k.windows[partition].replays
+		return isInPast && committed < k.windows[partition].replays
 	}
-	return committed < v.topic.partitions[partition].earliest()
+	return isInPast
 }
 
 // DeadLettersAfter returns the dead letters whose delivery numbers are above this number, in two lists. Each list is

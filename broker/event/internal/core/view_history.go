@@ -20,17 +20,25 @@ func (v View) firstShown(p *partition) (first int) {
 	return h.expiredSegments(p, v.topic.broker.callTime())
 }
 
+// oldest returns the offset of the partition's first record that a view shows.
+func (v View) oldest(p *partition) int64 { return max(p.startOf(v.firstShown(p)), p.firstReadable()) }
+
+// countedEnd returns the offset after the last record that [View.History] counts.
+func (p *partition) countedEnd() int64 { return min(p.exemptStart(), p.replayEnd()) }
+
 // History sums up the topic's history (EX-48). It leaves Since to [View.FirstArrival].
 func (v View) History() base.History {
 	t := v.topic
 	limits := t.history.retention()
-	sum := base.History{Duration: limits.Duration, MaxBytes: limits.MaxBytes, Bytes: -t.history.exemptBytes()}
+	sum := base.History{Duration: limits.Duration, MaxBytes: limits.MaxBytes}
 	for i := range t.partitions {
 		p := &t.partitions[i]
-		first := v.firstShown(p)
-		sum.Oldest = append(sum.Oldest, p.startOf(first))
-		sum.Records += p.exemptStart() - p.startOf(first)
-		sum.Bytes += stored.SegmentBytes(p.segments[first:])
+		first, end := v.oldest(p), p.countedEnd()
+		sum.Oldest = append(sum.Oldest, first)
+		if first < end {
+			sum.Records += end - first
+			sum.Bytes += stored.SegmentBytes(p.segments[p.segmentAt(first) : p.segmentAt(end-1)+1])
+		}
 	}
 	return sum
 }
@@ -39,7 +47,7 @@ func (v View) History() base.History {
 // no such record, if the record is exempt, or if it has no attributes.
 func (v View) FirstArrival(partition int) time.Time {
 	p := &v.topic.partitions[partition]
-	if offset := p.startOf(v.firstShown(p)); offset < p.exemptStart() {
+	if offset := v.oldest(p); offset < p.countedEnd() {
 		if record := p.read(offset); record.Attributes != 0 {
 			return time.UnixMilli(record.Arrival())
 		}

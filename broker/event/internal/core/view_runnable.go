@@ -70,7 +70,9 @@ func (k *keyState) runnable(m *member) (records []base.ConsumerRecord) {
 			add(i, ready[0].Offset, ready[0].Failures, 0)
 		}
 		if k.opensAt(i) == 0 {
-			add(i, k.nextEntry(i).Offset, 0, 0)
+			var next entry
+			k.readNext(&next, i)
+			add(i, next.Offset, 0, 0)
 		}
 	}
 	return records

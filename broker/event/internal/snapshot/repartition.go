@@ -169,13 +169,14 @@ func (m *topicMove) run() (stored.Topic, error) {
 	}
 	t.Partitions = make([]stored.Partition, len(m.lists))
 	earliest := make([]int64, len(m.lists))
+	unsettled := firstUnsettled(&t)
 	for i := range m.lists {
-		t.Partitions[i], earliest[i] = m.newLog(i, t.Groups)
+		t.Partitions[i], earliest[i] = m.newLog(i, t.Groups, unsettled[i])
 		if len(m.source.topic.Arrivals) > 0 {
 			t.Arrivals = append(t.Arrivals, m.newArrivals(i))
 		}
 	}
-	t.History = m.newHistory(&t, earliest)
+	t.History = m.newHistory(&t, earliest, unsettled)
 	return t, nil
 }
 
@@ -262,8 +263,10 @@ func (m *topicMove) record(at position) stored.Record {
 }
 
 // newLog returns the log of a new partition, and its earliest retained offset. The log has the history, and the records
-// that a group has not read, or all records if the topic has no groups.
-func (m *topicMove) newLog(partition int, groups map[string]stored.Group) (log stored.Partition, earliest int64) {
+// that a group has not read, or all records if the topic has no groups. unsettled is a result of firstUnsettled.
+func (m *topicMove) newLog(
+	partition int, groups map[string]stored.Group, unsettled int64,
+) (log stored.Partition, earliest int64) {
 	list := m.lists[partition]
 	start := m.starts[partition]
 	passed := 0
@@ -273,7 +276,7 @@ func (m *topicMove) newLog(partition int, groups map[string]stored.Group) (log s
 	for _, g := range groups {
 		passed = min(passed, int(g.Places[partition].Committed-start))
 	}
-	first, retained := m.historyBounds(partition, passed)
+	first, retained := m.historyBounds(partition, passed, int(min(unsettled-start, int64(passed))))
 	log = stored.Partition{Base: start + int64(first), Records: make([]stored.Record, len(list)-first)}
 	for i, r := range list[first:] {
 		log.Records[i] = m.record(r.from)

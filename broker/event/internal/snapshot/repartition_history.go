@@ -37,15 +37,16 @@ func (m *topicMove) segmentOf(at position) stored.Segment {
 }
 
 // historyBounds returns the indexes in a new partition's list at which its history begins and ends. The first passed
-// records of the list are settled by all groups, or in their windows.
+// records of the list are settled by all groups, or in their windows. The record at the index unsettled is the first
+// that some group has yet to settle; a history without limits begins there (EX-62).
 //
 // The new order may put a retained record before a record of the history. A history has no holes, so the retained
 // record joins it. It stays there as long as a group needs it.
-func (m *topicMove) historyBounds(partition, passed int) (first, end int) {
+func (m *topicMove) historyBounds(partition, passed, unsettled int) (first, end int) {
 	list := m.lists[partition]
 	first = passed
-	if m.source.topic.History.HasLimit() {
-		for first > 0 && list[first-1].stage != beforeHistory {
+	if h := m.source.topic.History; h != nil {
+		for first > 0 && list[first-1].stage != beforeHistory && (h.HasLimit() || first > unsettled) {
 			first--
 		}
 	}
@@ -57,7 +58,7 @@ func (m *topicMove) historyBounds(partition, passed int) (first, end int) {
 }
 
 // newHistory returns the history of the new topic, whose retained records begin at these offsets.
-func (m *topicMove) newHistory(t *stored.Topic, earliest []int64) *stored.History {
+func (m *topicMove) newHistory(t *stored.Topic, earliest, unsettled []int64) *stored.History {
 	if m.source.topic.History == nil {
 		return nil
 	}
@@ -65,7 +66,6 @@ func (m *topicMove) newHistory(t *stored.Topic, earliest []int64) *stored.Histor
 	maxBytes := stored.MaxPeriodBytes(h.Size())
 	h.Partitions = make([][]stored.Segment, len(t.Partitions))
 	h.Open = make([]int64, len(t.Partitions))
-	unsettled := firstUnsettled(t)
 	for i, log := range t.Partitions {
 		h.Partitions[i] = m.newSegments(i, log.Base, earliest[i], maxBytes)
 		first := max(unsettled[i], log.Base)

@@ -52,6 +52,9 @@ func (e *Estimate) AddLoaded(state *State) {
 				e.Growth += memberBytes
 				e.AddPositions(len(m.State.Overdue) + len(m.State.Rejected))
 			}
+			if len(g.Windows) > 0 && t.History == nil { // its next record begins a history
+				e.AddSegments(len(t.Partitions) + 1)
+			}
 			for _, w := range g.Windows {
 				e.Growth += int64(entryBytes + entryBytes/2*len(w.Slots))
 			}
@@ -128,8 +131,11 @@ func (e *Estimate) AddRedeliveredID() { e.Growth += redeliveryBytes }
 // AddOutdated counts an element of [Group.Outdated].
 func (e *Estimate) AddOutdated() { e.Growth += 2 * numberBytes }
 
-// AddWindows counts a first entry for each window of a group.
-func (e *Estimate) AddWindows(partitions int) { e.Growth += int64(entryBytes * partitions) }
+// AddWindows counts a first entry for each window of a group, and the history that its first record begins.
+func (e *Estimate) AddWindows(partitions int) {
+	e.Growth += int64(entryBytes * partitions)
+	e.AddSegments(partitions + 1)
+}
 
 // AddEntry records a new entry of a window. It counts only if the windows have more entries than ever since the state
 // was loaded.
