@@ -55,7 +55,7 @@ func missedWarning(m base.Missed) *notice.Entry {
 	return &notice.Entry{Level: slog.LevelWarn, Message: "a new group misses records", Attributes: []slog.Attr{
 		slog.String("topic", m.Topic), slog.String("group", m.Groups), slog.Int("records", m.Records),
 		slog.String("unsettled_in", m.Other),
-		slog.String("advice", "peek shows them in that group; create all groups before you send, or call retain"),
+		slog.String("advice", "peek shows them in that group; the topic had no room to keep them for a new group"),
 	}}
 }
 
@@ -66,9 +66,9 @@ type GroupOption = base.GroupOption
 // true, or false if the group exists, which then stays where it is. The topic keeps its records for the group from now
 // on, so call it before you send. With eventbroker.At, a new group is by default ordered [ByKey].
 //
-// A group ordered [ByKey] reads ahead. So without a history, a new group may miss records that such a group has not
-// settled. Every call that creates a group then logs a warning with their number. If the topic has no other group, the
-// records before a start are given up, and a warning counts them.
+// Without a start, it begins at the earliest record that some group has not settled. If the topic had no room to keep
+// such records, a warning counts them. If the topic has no other group, the records before a start are given up, and a
+// warning counts them, too.
 //
 // It fails like [Broker.DeleteGroup], and with [broker.ErrInvalidArgument] if the group has another order than the
 // given one, or the start is out of range or in the future.

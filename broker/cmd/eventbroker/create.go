@@ -55,10 +55,9 @@ What exists already stays as it is, except that --id-window, --retain and
 drops records. --capacity and the flags after it are for a new broker. An existing
 broker must have the same values; to change them, see eventbroker copy.
 
-Without a history, a topic deletes a record when all its groups have read it, so
-create every group before you send. A new group begins at the first retained record,
-unless --start says otherwise. A group that is ordered by key reads ahead, so create
-warns if the new group misses records that such a group has not settled.
+Without a history, a topic deletes a record when all its groups have settled it,
+so create every group before you send. A new group begins at the first record that some
+group has not settled, unless --start says otherwise.
 
 ` + timeHelp,
 		Example: `  eventbroker create orders.db orders billing shipping

@@ -103,10 +103,12 @@ func (a *app) printUnlisted(t *target, list *listing, p *period) {
 	if p.untimed > 0 {
 		fmt.Fprintf(a.err, "Not listed: %s without a time, from publish.\n", figure.Count(p.untimed, "record"))
 	}
+	inTopic := t.status.Sent
+	for _, oldest := range t.status.History.Oldest {
+		inTopic -= oldest
+	}
 	for _, g := range t.status.Groups {
-		// With a history, the status does not tell how many of the unsettled records the topic still has.
-		hasHistory := t.status.History.Duration > 0 || t.status.History.MaxBytes > 0 || g.Replaying
-		if n := g.Lag - g.Redeliveries - t.status.Retained; n > 0 && t.group == "" && !hasHistory {
+		if n := g.Lag - g.Redeliveries - int(inTopic); n > 0 && t.group == "" {
 			fmt.Fprintf(a.err, "Not listed: at least %s in the window of %s. See: %s\n", figure.Count(n, "record"),
 				g.Name, a.commandLine("peek", t.home, []string{t.topic, g.Name}))
 		}

@@ -55,7 +55,7 @@
 //	next*        Next, which settles, takes and waits; back-offs, dead letters, hand-overs and pauses
 //	key*         groups ordered by key; order.go chooses between them and next_by_partition.go
 //	seek*        moving a group, and the records that it misses or gives up
-//	history*     acknowledged records that stay, and their replay
+//	history*     acknowledged records that stay, for a replay or for a new group
 //	view*        reading the state, for package inspect
 //	snapshot*    copying and restoring the state
 //	replicated*  only for a file or a cluster: calls, claims, watches, blocks and repairs

@@ -449,8 +449,8 @@ class AdvancedEventBroker(SpecifiedEventBroker[Payload]):
         """Low-level: create a consumer group with an order or a start. Otherwise create is enough.
 
         The topic keeps its records for the group, so call it before you send. A group that starts
-        later misses the records that all other groups have read, unless it has a start and the
-        topic keeps them; see retain. If some of these are not settled, a warning has their number.
+        later misses the records that all other groups have settled, unless it has a start and the
+        topic keeps them; see retain.
 
         Args:
             topic: the name of the topic.
