@@ -39,7 +39,7 @@ func checkMissed(t *testing.T, address string) {
 	var log strings.Builder
 	defer slog.SetDefault(slog.Default())
 	slog.SetDefault(slog.New(slog.NewTextHandler(&log, nil)))
-	b := open(t, address, eventbroker.Options{})
+	b := open(t, address, eventbroker.Options{MaxBytes: 1 << 20})
 	logOf := func(call func()) string {
 		log.Reset()
 		call()
@@ -47,6 +47,13 @@ func checkMissed(t *testing.T, address string) {
 	}
 	must(b.Create("t", 1))
 	readAhead(t, b, "t")
+	assert.Empty(t, logOf(func() { must(b.CreateGroup("t", "early")) }), "the topic keeps the records")
+	must(b.DeleteGroup("t", "early"))
+	must(b.Create("filler", 1))
+	must(b.Create("other", 1))
+	must(b.Publish("filler", 0, strings.Repeat("x", 1<<20)))
+	must(b.Publish("other", 0, "")) // an empty partition has room, and the kept records give way
+	must(b.DeleteTopic("filler"))
 	for group, create := range map[string]func(group string){
 		"create":    func(g string) { must(b.CreateWith("t", event.CreateOptions{Groups: []string{"billing", g}})) },
 		"group":     func(g string) { must(b.CreateGroup("t", g)) },
@@ -64,16 +71,4 @@ func checkMissed(t *testing.T, address string) {
 		assert.Empty(t, logOf(func() { create(group) }), "%s exists", group)
 	}
 	assert.Empty(t, logOf(func() { must(b.CreateGroup("t", "end", event.End)) }), "it skips on purpose")
-
-	must(b.CreateWith("shared", event.CreateOptions{Groups: []string{"slow"}}))
-	readAhead(t, b, "shared")
-	assert.Empty(t, logOf(func() { must(b.CreateGroup("shared", "early")) }), "slow keeps all records")
-	must(b.DeleteGroup("shared", "early"))
-	must(b.Seek("shared", "slow", 0, 25))
-	assert.Contains(t, logOf(func() { must(b.CreateGroup("shared", "late")) }), "records=25 ")
-
-	must(b.Create("kept", 1))
-	must(b.Retain("kept", event.Retention{MaxBytes: 1 << 20}))
-	readAhead(t, b, "kept")
-	assert.Empty(t, logOf(func() { must(b.CreateGroup("kept", "late")) }), "the history has the records")
 }

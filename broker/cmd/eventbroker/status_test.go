@@ -58,6 +58,6 @@ func TestStatus_NamesAMisspelledGroup(t *testing.T) {
 }
 
 func TestLibraryWarnings_LookLikeTheOthers(t *testing.T) {
-	r := run(t, "create", newFailingOrder(t).home, "orders", "mail", "--order", "key")
+	r := run(t, "create", newWindowOnly(t).home, "orders", "mail", "--order", "key")
 	assert.Regexp(t, `^eventbroker: warning: a new group misses records: topic=orders .*\n +advice: +peek`, r.err)
 }

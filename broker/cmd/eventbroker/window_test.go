@@ -9,7 +9,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event"
 )
 
-// newOutage returns a fixture with two records that are only in the window of the group billing.
+// newOutage returns a fixture with two records in the window of the group billing.
 func newOutage(t *testing.T) *fixture {
 	f := newFixture(t, 1)
 	_, err := f.CreateGroup("orders", "billing", event.ByKey)
@@ -20,8 +20,27 @@ func newOutage(t *testing.T) *fixture {
 	return f
 }
 
-func TestSeek_ToTheOldestSkipsNoRecord(t *testing.T) {
+// newWindowOnly is newOutage for two records that the topic has given up, because later records have filled its history.
+func newWindowOnly(t *testing.T) *fixture {
 	f := newOutage(t)
+	_, err := f.Retain("orders", event.Retention{MaxBytes: 1})
+	require.NoError(t, err)
+	for range 2 {
+		f.send("", "ink")
+		f.settle("billing", event.Ack, "")
+	}
+	return f
+}
+
+func TestCreate_AddsAGroupThatGetsTheRecordsOfWindows(t *testing.T) {
+	f := newOutage(t)
+	assert.NotContains(t, run(t, "create", f.home, "orders", "shipping").err, "misses")
+	assert.Equal(t, 2, f.group("shipping").Lag)
+	assert.False(t, f.group("shipping").Replaying)
+}
+
+func TestSeek_ToTheOldestSkipsNoRecord(t *testing.T) {
+	f := newWindowOnly(t)
 	r := run(t, f.seekArgs("billing", "--to", "oldest", "--yes")...)
 	assert.NotZero(t, r.code)
 	assert.Contains(t, r.err, "nothing was changed, because this seek would lose offset 0")
@@ -29,13 +48,18 @@ func TestSeek_ToTheOldestSkipsNoRecord(t *testing.T) {
 }
 
 func TestCreate_WarnsOfMissedRecords(t *testing.T) {
-	r := run(t, "create", newOutage(t).home, "orders", "shipping")
+	r := run(t, "create", newWindowOnly(t).home, "orders", "shipping")
 	assert.Zero(t, r.code)
 	assert.Contains(t, r.err, "group=shipping records=2 unsettled_in=billing")
 }
 
 func TestPeek_TellsOfRecordsInWindows(t *testing.T) {
-	f := newOutage(t)
-	assert.Contains(t, run(t, "peek", f.home, "orders").err, "Not listed: at least 2 records in the window of billing")
+	assert.Empty(t, run(t, "peek", newOutage(t).home, "orders").err, "the topic has all records")
+
+	f := newWindowOnly(t)
+	f.send("", "a lamp")
+	_, err := f.Retain("orders", event.Retention{})
+	require.NoError(t, err)
+	assert.Contains(t, run(t, "peek", f.home, "orders").err, "Not listed: records in the window of billing")
 	assert.Empty(t, run(t, "peek", f.home, "orders", "billing").err)
 }
