@@ -89,7 +89,7 @@ except for its id. Delayed records and redelivered dead letters are only counted
 				return err
 			}
 			a.printUnlisted(t, list, period)
-			return a.warnOfLostPast(t, period)
+			return cmp.Or(a.printWindowOnly(t), a.warnOfLostPast(t, period))
 		})
 	}
 	return cmd
@@ -103,16 +103,6 @@ func (a *app) printUnlisted(t *target, list *listing, p *period) {
 	if p.untimed > 0 {
 		fmt.Fprintf(a.err, "Not listed: %s without a time, from publish.\n", figure.Count(p.untimed, "record"))
 	}
-	inTopic := t.status.Sent
-	for _, oldest := range t.status.History.Oldest {
-		inTopic -= oldest
-	}
-	for _, g := range t.status.Groups {
-		if n := g.Lag - g.Redeliveries - int(inTopic); n > 0 && t.group == "" {
-			fmt.Fprintf(a.err, "Not listed: at least %s in the window of %s. See: %s\n", figure.Count(n, "record"),
-				g.Name, a.commandLine("peek", t.home, []string{t.topic, g.Name}))
-		}
-	}
 	if n := t.groupStatus.Redeliveries; n > 0 {
 		fmt.Fprintf(a.err, "Not listed: %s that the group gets again.\n", figure.Count(n, "dead letter"))
 	}
@@ -120,6 +110,24 @@ func (a *app) printUnlisted(t *target, list *listing, p *period) {
 		fmt.Fprintf(a.err, "Not listed: %s (%s). See: %s\n", figure.Count(topic.Delayed, "delayed record"),
 			describeDue(&topic, time.Now()), a.commandLine("delayed", t.home, []string{t.topic}))
 	}
+}
+
+// printWindowOnly names the groups that have yet to settle records which the topic has given up.
+func (a *app) printWindowOnly(t *target) error {
+	if t.group != "" {
+		return nil
+	}
+	described, err := t.Describe(t.topic) // after the status, so a record that is settled meanwhile does not count
+	for _, g := range described.Groups {
+		for i, oldest := range t.status.History.Oldest {
+			if i < len(g.Partitions) && g.Partitions[i].Committed < oldest {
+				fmt.Fprintf(a.err, "Not listed: records that only the window of %s has. See: %s\n",
+					g.Name, a.commandLine("peek", t.home, []string{t.topic, g.Name}))
+				break
+			}
+		}
+	}
+	return err
 }
 
 // peekPartition prints the records from the offset on, or those of the period.

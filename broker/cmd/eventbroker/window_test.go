@@ -20,7 +20,7 @@ func newOutage(t *testing.T) *fixture {
 	return f
 }
 
-// newWindowOnly is newOutage for two records that the topic has given up, because later records have filled its history.
+// newWindowOnly is newOutage for two records that the topic has given up, because its history is full.
 func newWindowOnly(t *testing.T) *fixture {
 	f := newOutage(t)
 	_, err := f.Retain("orders", event.Retention{MaxBytes: 1})
@@ -57,9 +57,6 @@ func TestPeek_TellsOfRecordsInWindows(t *testing.T) {
 	assert.Empty(t, run(t, "peek", newOutage(t).home, "orders").err, "the topic has all records")
 
 	f := newWindowOnly(t)
-	f.send("", "a lamp")
-	_, err := f.Retain("orders", event.Retention{})
-	require.NoError(t, err)
-	assert.Contains(t, run(t, "peek", f.home, "orders").err, "Not listed: records in the window of billing")
+	assert.Contains(t, run(t, "peek", f.home, "orders").err, "Not listed: records that only the window of billing has")
 	assert.Empty(t, run(t, "peek", f.home, "orders", "billing").err)
 }
