@@ -75,7 +75,7 @@ cases:
 
   - id: pause-by-key-lets-no-record-enter-the-window
     spec: [EX-42, EX-23]
-    why: the new head is not taken, and the next record stays in the log
+    why: the new head is not taken, and the next record stays retained, so three more fill the partition
     new: [4]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -86,9 +86,9 @@ cases:
       - {call: [pause, t, g], returns: true}
       - {call: [publish, t, 0, c], returns: 2}
       - {call: [next_at, t, g, m, [[0, 1, ack, 0]], 4, 0], returns: {settled: [1], records: []}}
-      - {call: [peek, t, "", 0, 0, 9], returns: [{topic: t, partition: 0, offset: 2, payload: c, attempt: 0, delivery: 0}]}
+      - {call: [publish_many, t, [[0, d], [0, e], [0, f], [0, g]]], returns: [3, 4, 5, -1]}
       - {call: [resume, t, g], returns: true}
-      - {call: [next_at, t, g, m, [], 4, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 1, payload: b, attempt: 1, delivery: 2, attributes: {time: 5, key: k, headers: []}}, {topic: t, partition: 0, offset: 2, payload: c, attempt: 1, delivery: 3}]}}
+      - {call: [next_at, t, g, m, [], 2, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 1, payload: b, attempt: 1, delivery: 2, attributes: {time: 5, key: k, headers: []}}, {topic: t, partition: 0, offset: 2, payload: c, attempt: 1, delivery: 3}]}}
 
   - id: pause-publishes-no-due-record
     spec: [EX-42, EX-28]

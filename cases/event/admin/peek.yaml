@@ -51,7 +51,7 @@ cases:
 
   - id: peek-shows-the-window-and-then-the-log
     spec: [EX-31, EX-23]
-    why: the window has left the log, and has gaps where records are settled
+    why: the window has gaps where records are settled, but the topic has none
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -68,7 +68,7 @@ cases:
       - {call: [peek, t, g, 0, 1, 1], returns: [{topic: t, partition: 0, offset: 2, payload: a2, attempt: 0, delivery: 0, attributes: {time: 5, key: a, headers: []}}]}
       - {call: [peek, t, g, 0, 3, 2], returns: [{topic: t, partition: 0, offset: 3, payload: c, attempt: 0, delivery: 0}, {topic: t, partition: 0, offset: 5, payload: e, attempt: 0, delivery: 0}]}
       - {call: [peek, t, g, 0, 6, 10], returns: [{topic: t, partition: 0, offset: 6, payload: f, attempt: 0, delivery: 0}]}
-      - {call: [peek, t, "", 0, 0, 10], returns: [{topic: t, partition: 0, offset: 5, payload: e, attempt: 0, delivery: 0}, {topic: t, partition: 0, offset: 6, payload: f, attempt: 0, delivery: 0}]}
+      - {call: [peek, t, "", 0, 3, 10], returns: [{topic: t, partition: 0, offset: 3, payload: c, attempt: 0, delivery: 0}, {topic: t, partition: 0, offset: 4, payload: d, attempt: 0, delivery: 0}, {topic: t, partition: 0, offset: 5, payload: e, attempt: 0, delivery: 0}, {topic: t, partition: 0, offset: 6, payload: f, attempt: 0, delivery: 0}]}
 
   - id: peek-merges-the-records-that-keys-hold-back
     spec: [EX-31, EX-23]

@@ -99,13 +99,18 @@ cases:
   - id: seek-to-keeps-a-window-that-the-start-asks-for
     spec: [EX-47, EX-24]
     why: only the window has these records, so they stay in it, and come again from the first attempt; the other partition moves
-    new: [9]
+    new: [9, {max_bytes: 1000}]
     steps:
       - {call: [create, t, 2], returns: true}
       - {call: [join_with, t, g, m, {order: key}], returns: []}
       - {call: [send, t, a, {time: 10, partition: 0}], returns: {partition: 0, offset: 0}}
       - {call: [publish, t, 0, b], returns: 1}
       - {call: [next_at, t, g, m, [], 9, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {time: 10, key: "", headers: []}}, {topic: t, partition: 0, offset: 1, payload: b, attempt: 1, delivery: 2}]}}
+      # A full broker makes the topic give up the records of the window.
+      - {call: [create, x, 2], returns: true}
+      - {call: [publish, x, 0, {repeat: x, times: 1000}], returns: 0}
+      - {call: [publish, x, 1, a], returns: 0}
+      - {call: [delete_topic, x], returns: true}
       - {call: [send, t, c, {time: 5, partition: 1}], returns: {partition: 1, offset: 0}}
       - {call: [next_at, t, g, m, [[0, 1, retry, 100]], 0, 0], returns: {settled: [1], records: []}}
       - {call: [seek_to, t, g, 10], returns: 2}
@@ -143,12 +148,17 @@ cases:
   - id: seek-to-the-end-skips-a-window
     spec: [EX-47, EX-24]
     why: also if only the window has a record
-    new: [9]
+    new: [9, {max_bytes: 1000}]
     steps:
       - {call: [create, t, 1], returns: true}
       - {call: [join_with, t, g, m, {order: key}], returns: []}
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1}]}}
+      # A full broker makes the topic give up the records of the window.
+      - {call: [create, x, 2], returns: true}
+      - {call: [publish, x, 0, {repeat: x, times: 1000}], returns: 0}
+      - {call: [publish, x, 1, a], returns: 0}
+      - {call: [delete_topic, x], returns: true}
       - {call: [seek_to, t, g, 253402300800000], returns: 0}
 
   - id: a-window-of-a-new-group-keeps-no-id-of-the-history
@@ -171,13 +181,18 @@ cases:
   - id: seek-to-loses-no-record-of-a-window-that-the-start-asks-for
     spec: [EX-47, EX-24]
     why: only the window has the record, so the start is refused although the log begins with an earlier one
-    new: [9]
+    new: [9, {max_bytes: 1000}]
     steps:
       - {call: [create, t, 1], returns: true}
       - {call: [join_with, t, g, m, {order: key}], returns: []}
       - {call: [send, t, a, {time: 10, partition: 0}], returns: {partition: 0, offset: 0}}
       - {call: [send, t, b, {time: 30, partition: 0}], returns: {partition: 0, offset: 1}}
       - {call: [next_at, t, g, m, [], 9, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {time: 10, key: "", headers: []}}, {topic: t, partition: 0, offset: 1, payload: b, attempt: 1, delivery: 2, attributes: {time: 30, key: "", headers: []}}]}}
+      # A full broker makes the topic give up the records of the window.
+      - {call: [create, x, 2], returns: true}
+      - {call: [publish, x, 0, {repeat: x, times: 1000}], returns: 0}
+      - {call: [publish, x, 1, a], returns: 0}
+      - {call: [delete_topic, x], returns: true}
       - {call: [send, t, c, {time: 10, partition: 0}], returns: {partition: 0, offset: 2}}
       - {call: [send, t, d, {time: 40, partition: 0}], returns: {partition: 0, offset: 3}}
       - {call: [seek_to, t, g, 30], raises: invalid_argument}
@@ -188,12 +203,17 @@ cases:
   - id: seek-to-cannot-keep-a-window-and-repeat-the-history
     spec: [EX-47, EX-24]
     why: the start asks for a window-only record, and for a settled record after it
-    new: [9]
+    new: [9, {max_bytes: 1000}]
     steps:
       - {call: [create, t, 1], returns: true}
       - {call: [join_with, t, g, m, {order: key}], returns: []}
       - {call: [send, t, a, {time: 10, partition: 0}], returns: {partition: 0, offset: 0}}
       - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {time: 10, key: "", headers: []}}]}}
+      # A full broker makes the topic give up the records of the window.
+      - {call: [create, x, 2], returns: true}
+      - {call: [publish, x, 0, {repeat: x, times: 1000}], returns: 0}
+      - {call: [publish, x, 1, a], returns: 0}
+      - {call: [delete_topic, x], returns: true}
       - {call: [retain, t, 0, 1000], returns: true}
       - {call: [send, t, b, {time: 10, partition: 0}], returns: {partition: 0, offset: 1}}
       - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 1, payload: b, attempt: 1, delivery: 2, attributes: {time: 10, key: "", headers: []}}]}}

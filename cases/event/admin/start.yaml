@@ -160,12 +160,17 @@ cases:
   - id: seek-to-skips-no-record-of-a-window-by-accident
     spec: [EX-47, EX-24]
     why: only the window still has the record, so the oldest start would lose it; the refused call moves no partition
-    new: [9]
+    new: [9, {max_bytes: 1000}]
     steps:
       - {call: [create, t, 2], returns: true}
       - {call: [join_with, t, g, m, {order: key}], returns: []}
       - {call: [send, t, a, {time: 10, partition: 1}], returns: {partition: 1, offset: 0}}
       - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 1, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {time: 10, key: "", headers: []}}]}}
+      # A full broker makes the topic give up the records of the window.
+      - {call: [create, x, 2], returns: true}
+      - {call: [publish, x, 0, {repeat: x, times: 1000}], returns: 0}
+      - {call: [publish, x, 1, a], returns: 0}
+      - {call: [delete_topic, x], returns: true}
       - {call: [send, t, b, {time: 10, partition: 0}], returns: {partition: 0, offset: 0}}
       - {call: [seek_to, t, g, 0], raises: invalid_argument}
       - {call: [seek_to, t, g, 20], raises: invalid_argument}
@@ -176,12 +181,17 @@ cases:
   - id: seek-to-skips-a-window-for-a-later-record
     spec: [EX-47, EX-24]
     why: a start behind the oldest record of the log is no accident
-    new: [9]
+    new: [9, {max_bytes: 1000}]
     steps:
       - {call: [create, t, 1], returns: true}
       - {call: [join_with, t, g, m, {order: key}], returns: []}
       - {call: [send, t, a, {time: 10}], returns: {partition: 0, offset: 0}}
       - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {time: 10, key: "", headers: []}}]}}
+      # A full broker makes the topic give up the records of the window.
+      - {call: [create, x, 2], returns: true}
+      - {call: [publish, x, 0, {repeat: x, times: 1000}], returns: 0}
+      - {call: [publish, x, 1, a], returns: 0}
+      - {call: [delete_topic, x], returns: true}
       - {call: [send, t, b, {time: 20}], returns: {partition: 0, offset: 1}}
       - {call: [send, t, c, {time: 30}], returns: {partition: 0, offset: 2}}
       - {call: [seek_to, t, g, 20], raises: invalid_argument}

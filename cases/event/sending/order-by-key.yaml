@@ -360,9 +360,9 @@ cases:
       - {call: [next_at, t, g, m, [], 64, 101], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a1, attempt: 2, delivery: 3, attributes: {time: 5, key: a, headers: []}}]}}
       - {call: [next_at, t, g, m, [[0, 3, ack, 0]], 64, 101], returns: {settled: [1], records: []}}
 
-  - id: order-by-key-cannot-seek-into-the-window
-    spec: [EX-24, EX-09]
-    why: the log no longer retains these records
+  - id: order-by-key-seeks-into-the-window
+    spec: [EX-24, EX-09, EX-62]
+    why: the topic keeps the records that the group has not settled
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
@@ -370,11 +370,12 @@ cases:
       - {call: [send, t, a1, {time: 5, key: a}], returns: {partition: 0, offset: 0}}
       - {call: [send, t, a2, {time: 5, key: a}], returns: {partition: 0, offset: 1}}
       - {call: [next_at, t, g, m, [], 64, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: a1, attempt: 1, delivery: 1, attributes: {time: 5, key: a, headers: []}}]}}
-      - {call: [seek, t, g, 0, 1], raises: invalid_argument}
-      - {call: [next_at, t, g, m, [[0, 1, keep, 0]], 64, 0], returns: {settled: [1], records: []}}
+      - {call: [seek, t, g, 0, 1], returns: true}
+      - {call: [next_at, t, g, m, [[0, 1, keep, 0]], 64, 0], returns: {settled: [0], records: [{topic: t, partition: 0, offset: 1, payload: a2, attempt: 1, delivery: 2, attributes: {time: 5, key: a, headers: []}}]}}
+      - {call: [seek, t, g, 0, 0], raises: invalid_argument}
       - {call: [seek, t, g, 0, 2], returns: true}
       - {call: [wait_idle, t, g], returns: null}
-      - {call: [next_at, t, g, m, [[0, 1, ack, 0]], 64, 0], returns: {settled: [0], records: []}}
+      - {call: [next_at, t, g, m, [[0, 2, ack, 0]], 64, 0], returns: {settled: [0], records: []}}
 
   - id: order-by-key-counts-the-window-for-max-bytes
     spec: [EX-24, OP-03]
