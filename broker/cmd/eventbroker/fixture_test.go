@@ -23,8 +23,12 @@ type fixture struct {
 }
 
 func newFixture(t *testing.T, partitions int, groups ...string) *fixture {
+	return newLimitedFixture(t, 0, partitions, groups...)
+}
+
+func newLimitedFixture(t *testing.T, maxBytes int64, partitions int, groups ...string) *fixture {
 	path := filepath.Join(t.TempDir(), "orders.db")
-	b, err := file.Open(path, file.Options{Binary: new(true), NoSync: true})
+	b, err := file.Open(path, file.Options{Binary: new(true), NoSync: true, MaxBytes: maxBytes})
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, b.Close()) })
 	_, err = b.Create("orders", partitions)

@@ -121,10 +121,11 @@ func TestCreate_AsksBeforeTheFirstGroupSkipsRecords(t *testing.T) {
 }
 
 func TestSeekAndPeek_KnowARecordThatOnlyAWindowHas(t *testing.T) {
-	f := newFixture(t, 1)
+	f := newLimitedFixture(t, smallBroker, 1)
 	ok(t, f.on("create", "billing", "--order", "key")...)
 	f.send("a", "in flight")
 	f.take("billing")
+	f.giveUpWindows()
 	ok(t, f.on("retain", "--for", "7d")...)
 	f.send("b", "waits")
 	assert.Equal(t, []string{"in flight", "waits"}, f.payloads("billing", "--since", "1d"))
@@ -142,10 +143,11 @@ func TestSeekAndPeek_KnowARecordThatOnlyAWindowHas(t *testing.T) {
 }
 
 func TestSeek_WithoutAHistoryOnlyGoingForwardsSkipsAWindow(t *testing.T) {
-	f := newFixture(t, 1)
+	f := newLimitedFixture(t, smallBroker, 1)
 	ok(t, f.on("create", "billing", "--order", "key")...)
 	f.send("a", "in flight")
 	f.take("billing")
+	f.giveUpWindows()
 	assert.Contains(t, run(t, f.seekArgs("billing", "--to", "2h", "--yes")...).err, "would lose offset 0")
 	assert.Contains(t, ok(t, f.seekArgs("billing", "--to", "1", "--yes")...), "skip 1 record for good")
 	assert.Empty(t, f.payloads("billing"))
@@ -276,7 +278,7 @@ func TestPeek_FindsATimeWithoutReadingTheHistory(t *testing.T) {
 }
 
 func TestSeekAndPeek_CountADelayedRecordFromWhenItWasDue(t *testing.T) {
-	f := newFixture(t, 1)
+	f := newLimitedFixture(t, smallBroker, 1)
 	_, err := f.CreateGroup("orders", "billing", event.ByKey)
 	require.NoError(t, err)
 	for _, payload := range []string{"in the window", "in the log"} {
@@ -285,6 +287,7 @@ func TestSeekAndPeek_CountADelayedRecordFromWhenItWasDue(t *testing.T) {
 		require.NoError(t, err)
 	}
 	f.take("billing")
+	f.giveUpWindows()
 	assert.Equal(t, []string{"in the log"}, f.payloads("--since", "4h"))
 	assert.Equal(t, []string{"in the window", "in the log"}, f.payloads("billing", "--since", "4h"))
 	assert.Empty(t, f.payloads("billing", "--since", "2h"))

@@ -78,7 +78,7 @@ func (a *app) warnOfGap(t *target, start event.Start) {
 	case start == event.Oldest, start > event.StartAt(time.Now()):
 	case !slices.ContainsFunc(h.Oldest, func(offset int64) bool { return offset > 0 }):
 	case h.Records == 0:
-		a.warn("%s has no history, so the records that all groups have read are gone; see eventbroker retain",
+		a.warn("%s has no history, so the records that all groups have settled are gone; see eventbroker retain",
 			t.topic)
 	case time.UnixMilli(int64(start)).Before(h.Since):
 		a.warn("the history of %s begins at %s, and earlier records are gone", t.topic,

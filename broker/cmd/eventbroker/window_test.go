@@ -1,6 +1,7 @@
 package main
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -11,7 +12,7 @@ import (
 
 // newOutage returns a fixture with two records in the window of the group billing.
 func newOutage(t *testing.T) *fixture {
-	f := newFixture(t, 1)
+	f := newLimitedFixture(t, smallBroker, 1)
 	_, err := f.CreateGroup("orders", "billing", event.ByKey)
 	require.NoError(t, err)
 	f.send("", "a book", "a pen")
@@ -20,15 +21,23 @@ func newOutage(t *testing.T) *fixture {
 	return f
 }
 
-// newWindowOnly is newOutage for two records that the topic has given up, because its history is full.
+// smallBroker is a max_bytes that one record can fill.
+const smallBroker = 1000
+
+// giveUpWindows fills a smallBroker for a moment, so that only windows have the records that all groups have read.
+func (f *fixture) giveUpWindows() {
+	_, err := f.Create("filler", 2)
+	require.NoError(f.t, err)
+	_, err = f.PublishMany("filler", []event.Message{{Payload: strings.Repeat("x", smallBroker)}, {Partition: 1}})
+	require.NoError(f.t, err)
+	_, err = f.DeleteTopic("filler")
+	require.NoError(f.t, err)
+}
+
+// newWindowOnly is newOutage for two records that the topic has given up.
 func newWindowOnly(t *testing.T) *fixture {
 	f := newOutage(t)
-	_, err := f.Retain("orders", event.Retention{MaxBytes: 1})
-	require.NoError(t, err)
-	for range 2 {
-		f.send("", "ink")
-		f.settle("billing", event.Ack, "")
-	}
+	f.giveUpWindows()
 	return f
 }
 

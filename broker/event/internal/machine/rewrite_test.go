@@ -165,6 +165,13 @@ func (f *sparseFile) work(outcome func(offset int64) base.Outcome) (taken []base
 	}
 }
 
+// shed drops the records that the topic keeps for a new group, because their blocks are not sparse.
+func (f *sparseFile) shed() {
+	for hasDropped := true; hasDropped; {
+		f.call(protocol.Call{Op: "shed_history"}, &hasDropped)
+	}
+}
+
 func failEvery(n int64) func(int64) base.Outcome {
 	return func(offset int64) base.Outcome {
 		if offset%n == 0 {
@@ -388,6 +395,7 @@ func TestRewrite_KeepsTheIDsOfKeptRecords(t *testing.T) {
 		return base.SendOptions{ID: fmt.Sprint(i), Key: fmt.Sprint(i % 2000)}
 	})
 	f.work(failEvery(count)) // the key 0 has a failing record, and four behind it
+	f.shed()
 	f.now = f.now.Add(2 * time.Minute)
 	f.call(protocol.Call{Op: "expire_sends"}, nil)
 	for range 5 {
@@ -472,6 +480,7 @@ func TestRewrite_LeavesAFullDiskAlone(t *testing.T) {
 	f := newSparseFile(t)
 	f.level = codec.Latest
 	sparseScenes["failing records"](f)
+	f.shed()
 	f.small = 0
 	before := f.count
 	f.checkpoint()
@@ -492,6 +501,7 @@ func TestRewrite_WaitsForHealthyRecordsUnlessTheGroupStops(t *testing.T) {
 		}
 		f.call(c, nil)
 	}
+	f.shed()
 	assert.Nil(t, f.machine.SparsePages(f.level, sparseBlock))
 	f.call(protocol.Call{Op: "pause"}, nil)
 	assert.NotNil(t, f.machine.SparsePages(f.level, sparseBlock))

@@ -27,6 +27,16 @@ var arrivals = []fault{
 
 var unsettledRecords = []fault{
 	{
+		What:  "A history without limits keeps nothing for a new group.",
+		Rules: func(r *rules) { r.KeepsForNewGroup = func(*model.Event, *topic, int) bool { return false } },
+	}, {
+		What: "A history without limits keeps any surplus.",
+		Rules: func(r *rules) {
+			r.KeepsForNewGroup = func(_ *model.Event, t *topic, p int) bool {
+				return t.Partitions[p].Unsettled == len(t.Partitions[p].History)
+			}
+		},
+	}, {
 		What: "A record stays unsettled only while a window has it.",
 		Rules: func(r *rules) {
 			r.StaysUnsettled = func(t *topic, p int, offset int64) bool {
