@@ -190,8 +190,8 @@ func TestBatch_LogsEachLossAndEachFailureOnce(t *testing.T) {
 // The member must leave, because otherwise its records would stay in flight.
 func TestBatch_EndsTheLoopIfItsSettlementFindsDamage(t *testing.T) {
 	withRig(t, Options{Loop: true}, func(t *testing.T, r rig) {
-		r.m.add(1)
-		nextSlice(r.Service, 0, 1)
+		r.m.add(2)
+		nextSlice(r.Service, 0, 2)
 		r.m.fails("settle batch", broker.ErrDamaged)
 		assert.Nil(t, r.Finish(1, Ack, ""))
 		assert.False(t, r.Running())

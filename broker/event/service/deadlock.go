@@ -20,9 +20,9 @@ func (c Caller) holding() (holds, inFlight bool) {
 		return false, false
 	}
 	c.Service.state.mu.Lock()
+	defer c.Service.state.mu.Unlock()
 	d := c.Service.state.holdings.held.find(c.Delivery)
-	c.Service.state.mu.Unlock()
-	if d == nil || d.late.Load() {
+	if d == nil || d.handlerState == handlerLate {
 		return false, false
 	}
 	return true, d.isInFlight()

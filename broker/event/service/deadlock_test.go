@@ -66,12 +66,13 @@ func TestCaller_HoldsARecordUntilItIsLate(t *testing.T) {
 		}
 		open, acked, revoked := r.begin(), r.begin(), r.begin()
 		r.Settle(acked.Delivery, Ack, 0, "")
-		r.settler.revoke(revoked, Release, "", nil)
+		r.settler.giveBack(revoked.records())
 		assert.Equal(t, [2]bool{true, true}, holding(open))
 		assert.Equal(t, [2]bool{true, false}, holding(acked))
 		assert.Equal(t, [2]bool{true, false}, holding(revoked))
 		r.Close()
 		assert.Zero(t, holding(open))
-		assert.Equal(t, late, r.settler.revoke(open, Release, "", nil))
+		_, result := r.settler.revoke(open.records(), Settlement{Outcome: Release}, nil)
+		assert.Equal(t, late, result)
 	})
 }

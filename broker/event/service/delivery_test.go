@@ -21,7 +21,10 @@ func TestSettle_OnlyTheFirstCounts(t *testing.T) {
 		}
 		first := r.begin()
 		assert.True(t, isKept(1))
-		r.m.during("next", func() { assert.Equal(t, settledBefore, r.settler.settle(t.Context(), first, Fail, 0, "")) })
+		r.m.during("next", func() {
+			_, result := r.settler.settle(t.Context(), first.records(), Settlement{Outcome: Fail})
+			assert.Equal(t, settledBefore, result)
+		})
 		r.Next(1, 1, Forever, 0)
 
 		r.begin()
@@ -70,14 +73,16 @@ func TestSettle_SaysWhatBecomesOfARetry(t *testing.T) {
 	})
 }
 
-func TestSettle_SendsNothingForARecordThatIsMarkedAsSettled(t *testing.T) {
+// SV-37. The worker still holds the record, because the call may be refused.
+func TestSettle_IsTooLateWhileTheAcknowledgementTravels(t *testing.T) {
 	withRig(t, Options{}, func(t *testing.T, r rig) {
-		d := r.begin()
-		require.True(t, d.markSettled())
-		require.False(t, d.markSettled())
-		_, entry := r.Settle(1, Fail, 0, "")
-		assert.Nil(t, entry, "the handler still runs")
-		assert.Empty(t, r.m.made("fail"))
+		r.begin()
+		var entry *notice.Entry
+		r.m.during("next", func() { _, entry = r.Settle(1, Fail, 0, "") })
+		r.TryNext(1, 1, Forever)
+		require.NotNil(t, entry)
+		assert.Equal(t, "a record is settled too late", entry.Message)
+		assert.Equal(t, []string{"ack 1"}, r.m.takeSettled())
 	})
 }
 

@@ -93,7 +93,7 @@ func (st *state) finishFailure(f *Failure) {
 func (s *Service) FailHandler(number int64, err error, reason string) (Verdict, *notice.Entry) {
 	s.state.mu.Lock()
 	d := s.state.holdings.held.find(number)
-	if d == nil || !d.isOpen() || d.failure != nil {
+	if d == nil || !d.mayFail() {
 		// A wrong number would otherwise let the record pass as handled.
 		isUnknown := d == nil && s.limits.overdue.find(number) == nil && !s.state.isStopping()
 		s.state.mu.Unlock()
@@ -107,8 +107,9 @@ func (s *Service) FailHandler(number int64, err error, reason string) (Verdict, 
 	// The time limit must not fail the attempt again while the settlement is on its way. But on_error is the user's
 	// code, and may hang, too.
 	callsOnError := s.options.OnError && !d.isShared()
-	d.returned = !callsOnError
-	if callsOnError && s.options.HandlerTimeout != 0 {
+	if !callsOnError {
+		d.handlerState.step(handlerReturns)
+	} else if s.options.HandlerTimeout != 0 {
 		d.began = s.state.now() // on_error has a limit of its own
 	}
 	s.state.mu.Unlock()
@@ -116,16 +117,21 @@ func (s *Service) FailHandler(number int64, err error, reason string) (Verdict, 
 	first := d
 	var result Result
 	if callsOnError {
-		result = s.settler.check(s.state.taking, d) // only asks, because on_error may settle the record itself
+		result = s.settler.check(s.state.taking, d.records()) // only asks, because on_error may settle the record
 	} else {
-		first, result = s.settler.fail(d, reason)
+		first, result = s.settler.settle(s.state.taking, d.records(), Settlement{Outcome: Fail, Reason: reason})
 	}
 	verdict := Ignored
 	s.state.locked(func() {
 		s.state.endCall()
-		d.handled = result == late || !callsOnError
 		// The lock was free during the call, so the time limit or another report may have counted this attempt.
-		if result == late || s.state.holdings.held.find(number) != d || d.failure != nil {
+		counts := result != late && d.mayFail()
+		if callsOnError && result != late {
+			d.handlerState.step(onErrorBegins)
+		} else {
+			d.handlerState.step(failureEnds)
+		}
+		if !counts {
 			s.state.failures.end()
 			return
 		}
@@ -145,15 +151,15 @@ func (s *Service) FailHandler(number int64, err error, reason string) (Verdict, 
 func (s *Service) settleReported(number int64) *notice.Entry {
 	s.state.mu.Lock()
 	d := s.state.holdings.held.find(number)
-	if d == nil || !d.isOpen() || d.failure == nil {
+	if d == nil || d.handlerState != handlerInOnError {
 		s.state.mu.Unlock()
 		return nil
 	}
-	d.handled = true
+	d.handlerState.step(failureEnds)
 	s.state.holdings.beginCall()
 	s.state.mu.Unlock()
 	defer s.state.locked(s.state.endCall)
-	result := s.settler.settle(s.state.taking, d, Fail, 0, d.failure.reason)
+	_, result := s.settler.settle(s.state.taking, d.records(), Settlement{Outcome: Fail, Reason: d.failure.reason})
 	return s.reporter.describeSettlement(d, Fail, d.failure.reason, result)
 }
 
@@ -163,7 +169,7 @@ func (s *Service) FailOnError(number int64, err error) *notice.Entry {
 	s.state.mu.Lock()
 	defer s.state.mu.Unlock()
 	d := s.state.holdings.held.find(number)
-	if (d != nil && d.late.Load()) || s.limits.overdue.find(number) != nil {
+	if (d != nil && d.handlerState == handlerLate) || s.limits.overdue.find(number) != nil {
 		return nil
 	}
 	isLogged, hasStack := s.reporter.throttle.admitFailure(&cmp.Or(d, &Delivery{}).Record, err.Error(), settled)

@@ -66,10 +66,15 @@ func (h *holdings) isBusy() bool {
 	return slices.ContainsFunc(h.held, func(d *Delivery) bool { return !h.isForgotten(d) })
 }
 
-func (h *holdings) isForgotten(d *Delivery) bool { return h.forgetsLate && d.late.Load() }
+// isForgotten reports whether one stop has given up on the handler of the delivery, and the next must not wait for it.
+func (h *holdings) isForgotten(d *Delivery) bool {
+	return h.forgetsLate && d.head().handlerState == handlerLate
+}
 
 // isOver reports whether the handler of the delivery no longer counts as running.
-func (h *holdings) isOver(d *Delivery) bool { return d.head().handled || h.isForgotten(d) }
+func (h *holdings) isOver(d *Delivery) bool {
+	return d.head().handlerState == handlerFailed || h.isForgotten(d)
+}
 
 // handling returns the deliveries whose handlers are running, sorted by partition.
 func (h *holdings) handling() []*Delivery {
@@ -95,22 +100,23 @@ func (st *state) endCall() {
 	}
 }
 
-// drop removes a record or batch from held, and cancels its handler. It returns nil if that is late or not held. The
-// caller holds the lock, and calls update later.
-func (st *state) drop(number int64) *Delivery {
-	d := st.holdings.held.remove(number)
-	if d == nil {
-		return nil
+// drop removes a record or batch from held, and cancels its handler. It returns the delivery, unless that is late or
+// not held, and the state that its handler had. The caller holds the lock, and calls update later.
+func (st *state) drop(number int64) (d *Delivery, was deliveryState) {
+	if d = st.holdings.held.remove(number); d == nil {
+		return nil, handlerEnded
 	}
+	was = d.handlerState
+	d.handlerState.step(workerMovesOn)
 	d.cancel(nil)
 	st.finishFailure(d.failure)
-	if d.late.Load() {
-		return nil
+	if was == handlerLate {
+		return nil, was
 	}
-	return d
+	return d, was
 }
 
-// markLate takes the lock, and marks the records of running handlers as late. It first waits for the calls in progress.
+// markLate takes the lock, and gives up on the running handlers. It first waits for the calls in progress.
 func (st *state) markLate() (result Stopped) {
 	st.await(context.Background(), func() bool {
 		if st.holdings.calls > 0 {
@@ -118,28 +124,12 @@ func (st *state) markLate() (result Stopped) {
 		}
 		result.Late = st.holdings.handling()
 		for _, d := range result.Late {
-			d.late.Store(true)
+			d.head().handlerState.step(stopGivesUp)
+			d.recordState.step(stopGivesUp)
 		}
 		result.GaveUp = len(result.Late) > 0 || st.callbacks.running != ""
 		st.update()
 		return true
 	})
 	return result
-}
-
-// holdAgain takes the lock, and puts a dropped delivery back into held. If wasMarked is true, it undoes markSettled.
-// The handler stays cancelled. d may be nil.
-func (st *state) holdAgain(d *Delivery, wasMarked bool) {
-	if d == nil {
-		return
-	}
-	if wasMarked {
-		d.mu.Lock()
-		d.settled = false
-		d.mu.Unlock()
-	}
-	st.mu.Lock()
-	defer st.mu.Unlock()
-	d.returned = true // so it cannot become overdue
-	st.holdings.add(d)
 }

@@ -19,7 +19,7 @@ func (s *Service) TryNext(thread holder.Thread, last int64, timeout time.Duratio
 	if needsThread || (s.options.Loop && s.siblings.heldBy(thread, s) != nil) {
 		return Step{WouldWait: true}
 	}
-	return s.next(s.notWaiting, thread, last, timeout, 0)
+	return s.next(thread, last, timeout, 0, false)
 }
 
 // TryAck is [Service.Finish] with [Ack], for an event loop. It returns false in place of waiting for a file or a
@@ -31,20 +31,21 @@ func (s *Service) TryAck(number int64) bool {
 	s.state.mu.Lock()
 	s.state.holdings.beginCall()
 	s.limits.removeOverdue(number)
-	d := s.state.drop(number)
+	done, _ := s.state.beginAck(number, true)
 	s.state.mu.Unlock()
 	defer s.state.locked(s.state.endCall)
-	if d == nil || s.prefetcher.gather(d) || !d.markSettled() {
-		return true
+	var isRefused bool
+	if s.prefetcher.mayGather(done) {
+		s.prefetcher.gather(done)
+	} else if done != nil {
+		_, err := s.member.Settle(s.notWaiting, done.settlement(Ack))
+		isRefused = errors.Is(err, broker.ErrWouldWait)
 	}
-	if _, err := s.member.Settle(s.notWaiting, d.settlement(Ack)); errors.Is(err, broker.ErrWouldWait) {
-		s.state.holdAgain(d, true)
-		return false
-	}
-	return true
+	s.state.endAck(done, isRefused)
+	return !isRefused
 }
 
-// isPlain reports whether finishing the delivery needs no call except its acknowledgement, and no busy lock.
+// isPlain reports whether finishing the delivery needs no call except its acknowledgement, and waits for no other.
 func (s *Service) isPlain(number int64) bool {
 	s.state.mu.Lock()
 	defer s.state.mu.Unlock()
@@ -55,9 +56,5 @@ func (s *Service) isPlain(number int64) bool {
 	if d == nil {
 		return len(s.state.holdings.unsynced) == 0
 	}
-	if d.failure != nil || !d.mu.TryLock() {
-		return false
-	}
-	d.mu.Unlock()
-	return true
+	return d.failure == nil && !d.isSettling()
 }

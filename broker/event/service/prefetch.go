@@ -86,10 +86,14 @@ func (p *prefetcher) flushTimeout() time.Duration {
 var errAgain = errors.New("repeat the call")
 
 // next is [Member.Next], but may return [errAgain]. After [broker.ErrWouldWait], it has not acknowledged done.
-func (p *prefetcher) next(ctx context.Context, done *Delivery, taken *Record, timeout time.Duration) error {
+func (p *prefetcher) next(
+	ctx context.Context, done *Delivery, isRepeated bool, taken *Record, timeout time.Duration,
+) error {
 	now := p.state.now()
 	p.mu.Lock()
-	p.measure(done, now)
+	if done != nil && !isRepeated { // otherwise the refused call has measured its handler
+		p.measure(done, now)
+	}
 	p.releaseStale(now)
 	if done != nil && done.Attempt > 1 && len(p.ahead) > 0 {
 		p.mu.Unlock()
@@ -110,20 +114,18 @@ func (p *prefetcher) next(ctx context.Context, done *Delivery, taken *Record, ti
 	return err
 }
 
-// gather keeps the acknowledgement of a delivery for the next call. It returns false if the caller must settle the
-// record. p may be nil.
-func (p *prefetcher) gather(done *Delivery) bool {
-	if p == nil || done.Attempt > 1 {
-		return false
-	}
-	if done.markSettled() {
-		p.mu.Lock()
-		defer p.mu.Unlock()
-		p.measure(done, p.state.now())
-		p.addAck(done)
-		p.wakeWaiters() // the next record may wait for the acknowledgement
-	}
-	return true
+// mayGather reports whether the acknowledgement of the delivery may wait for the next call. p and done may be nil.
+func (p *prefetcher) mayGather(done *Delivery) bool {
+	return p != nil && done != nil && done.Attempt <= 1
+}
+
+// gather keeps the acknowledgement of a delivery for the next call.
+func (p *prefetcher) gather(done *Delivery) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.measure(done, p.state.now())
+	p.addAck(done)
+	p.wakeWaiters() // the next record may wait for the acknowledgement
 }
 
 // addAck keeps an acknowledgement for the next call or the timer. The caller holds mu.
@@ -136,10 +138,6 @@ func (p *prefetcher) addAck(done *Delivery) {
 // for each handler, and falls by about an eighth. Otherwise it could not grow in Python, where the first record of each
 // call looks slow, because it must reach another thread. The caller holds mu.
 func (p *prefetcher) measure(done *Delivery, now time.Duration) {
-	if done == nil || done.measured {
-		return
-	}
-	done.measured = true
 	o := p.options
 	finished := int(time.Duration(o.Workers) * p.roundTrip / max(now-done.began, 1))
 	fitting := min(finished, maxAheadBytes/max(len(done.Payload), 1))

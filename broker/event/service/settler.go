@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
@@ -18,159 +17,170 @@ type settler struct {
 	member Member
 }
 
-// settle ends the delivery as its worker wants. It holds the delivery's lock during the call, so that a second
-// settlement learns the result of the first.
-func (s *settler) settle(
-	ctx context.Context, d *Delivery, outcome Outcome, backoff time.Duration, reason string,
-) Result {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	if d.settled {
-		return settledBefore
+// settle ends the deliveries as their worker wants. They belong to one handler. For its arguments and results, see end.
+func (s *settler) settle(ctx context.Context, records []*Delivery, how Settlement) (*Delivery, Result) {
+	if how.Outcome == Ack {
+		return s.end(ctx, records, how, ackCounts)
 	}
-	if d.late.Load() || d.revoked {
-		return late
-	}
-	result := s.send(ctx, Settlement{d.Partition, d.Delivery, outcome, backoff, reason, false})
-	d.settled = result != late
-	d.isAcked = d.settled && outcome == Ack
-	return result
+	return s.end(ctx, records, how, outcomeCounts)
 }
 
-// settleAll is settle for all records of a handler, in one call. It returns the first record for which the settlement
-// has counted, and its result. Without such a record, the result is late if any record was revoked. With revokes, the
-// settlement is against the will of the worker.
-func (s *settler) settleAll(
-	ctx context.Context, head *Delivery, outcome Outcome, reason string, revokes bool,
-) (first *Delivery, result Result) {
-	first, result = head, settledBefore
-	var open []*Delivery
-	var list []Settlement
-	for _, d := range head.records() { // always in this order, so two calls cannot wait for each other
-		d.mu.Lock()
-		defer d.mu.Unlock()
-		switch {
-		case d.settled:
-		case d.revoked || d.late.Load():
-			result = late
-		default:
+// revoke is settle against the will of the worker. Only afterwards does it cancel the handler; otherwise a handler that
+// returns because of that could acknowledge the records. So it cancels no handler with other records.
+func (s *settler) revoke(records []*Delivery, how Settlement, cause error) (*Delivery, Result) {
+	if head := records[0].head(); len(records) == head.count() {
+		defer head.cancel(cause)
+	}
+	return s.end(s.state.taking, records, how, settlingLoses)
+}
+
+// giveBack revokes the records, which may belong to several handlers, so that a failure of these does not count.
+// That is no return either (SV-39): the cause is a full topic, which may meet the same healthy record at each
+// deployment. It cancels no handler. If its call fails, the leave releases the records.
+func (s *settler) giveBack(records []*Delivery) {
+	if len(records) > 0 {
+		s.end(s.state.taking, records, Settlement{Outcome: Release}, settlingLoses)
+	}
+}
+
+// end settles those records that are in flight, in one call. how has the outcome, the reason and, for a single record,
+// the back-off. ifCounts is the event for a record whose settlement has counted.
+//
+// It returns the first such record, and its result. Without one, the result is late if any record was revoked, and
+// otherwise settledBefore.
+func (s *settler) end(
+	ctx context.Context, records []*Delivery, how Settlement, ifCounts deliveryEvent,
+) (*Delivery, Result) {
+	st := s.state
+	result := settledBefore
+	open := make([]*Delivery, 0, 1) // so a single record needs no allocation
+	st.mu.Lock()
+	st.awaitSettling(records) // for all before it takes any, so two calls cannot wait for each other
+	for _, d := range records {
+		if d.recordState.step(settlingBegins) {
 			open = append(open, d)
-			list = append(list, Settlement{d.Partition, d.Delivery, outcome, 0, reason, d.isShared()})
+		} else if d.isRevoked() {
+			result = late
 		}
 	}
-	results, err := s.sendAll(ctx, list)
-	for i, d := range slices.Backward(open) {
-		own := late // the member has left, or the broker is closed
-		if remote.IsOutage(err) {
-			own = unanswered
-		} else if err == nil {
-			own = results[i]
+	st.mu.Unlock()
+
+	results := make([]Result, len(open))
+	defer st.endSettling(open, results, ifCounts) // also after a panic, because other calls wait for it
+	how.Shared = len(records) > 1
+	s.sendEach(ctx, open, how, results)
+	for i, d := range open {
+		if results[i] != late {
+			return d, results[i]
 		}
-		d.revoked = revokes || own == late
-		d.settled = !d.revoked
-		d.isAcked = d.settled && outcome == Ack
-		if own != late || result == settledBefore {
-			first, result = d, own
+		result = late
+	}
+	return records[0], result
+}
+
+// awaitSettling waits until no call is settling any of the records. The caller holds the lock, which is free meanwhile.
+func (st *state) awaitSettling(records []*Delivery) {
+	for slices.ContainsFunc(records, (*Delivery).isSettling) {
+		st.settlingEnded.Wait()
+	}
+}
+
+// endSettling takes the lock, and gives each record the state that follows from its result.
+func (st *state) endSettling(records []*Delivery, results []Result, ifCounts deliveryEvent) {
+	st.mu.Lock()
+	for i, d := range records {
+		if results[i] == late {
+			d.recordState.step(settlingLoses)
+		} else {
+			d.recordState.step(ifCounts)
 		}
 	}
-	return first, result
+	st.mu.Unlock()
+	st.settlingEnded.Broadcast()
 }
 
-// revokeAll is revoke for all records of a handler. Its results are those of settleAll.
-func (s *settler) revokeAll(head *Delivery, outcome Outcome, reason string, cause error) (*Delivery, Result) {
-	if !head.isShared() {
-		return head, s.revoke(head, outcome, reason, cause)
+// check returns the result that a settlement of the records would have, but never noRoom or deadLettered. So a batch is
+// late if it has lost a record, and has none left in flight.
+func (s *settler) check(ctx context.Context, records []*Delivery) Result {
+	st := s.state
+	open := make([]*Delivery, 0, 1) // as in end
+	st.mu.Lock()
+	for _, d := range records {
+		if d.isInFlight() || d.isSettling() {
+			open = append(open, d)
+		}
 	}
-	defer head.cancel(cause)
-	return s.settleAll(s.state.taking, head, outcome, reason, true)
-}
+	st.mu.Unlock()
 
-// fail settles the records of a handler that has failed. Its results are those of settleAll.
-func (s *settler) fail(head *Delivery, reason string) (*Delivery, Result) {
-	if !head.isShared() {
-		return head, s.settle(s.state.taking, head, Fail, 0, reason)
-	}
-	return s.settleAll(s.state.taking, head, Fail, reason, false)
-}
-
-// revoke ends the delivery against the will of its worker. Only then does it cancel the handler; otherwise
-// a handler that returns because of that could acknowledge the record. So it cancels no handler with other records.
-func (s *settler) revoke(d *Delivery, outcome Outcome, reason string, cause error) Result {
-	if !d.isShared() {
-		defer d.cancel(cause)
-	}
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	if d.settled {
-		return settledBefore
-	}
-	d.revoked = true
-	if d.late.Load() {
-		return late
-	}
-	return s.send(s.state.taking, Settlement{d.Partition, d.Delivery, outcome, 0, reason, d.isShared()})
-}
-
-// check returns the result that a settlement would have, but never noRoom or deadLettered.
-func (s *settler) check(ctx context.Context, d *Delivery) Result {
-	result := late
-	if !d.late.Load() {
-		result = s.send(ctx, d.settlement(Keep))
-	}
-	if result != late && result != unanswered {
-		return result
-	}
-	// The broker also says late after the worker's own settlement, so only the delivery can tell a revocation.
-	d.mu.Lock() // only now, so that a question does not delay a settlement
-	defer d.mu.Unlock()
-	if d.settled {
-		return settledBefore
-	}
-	if d.revoked || result == late {
-		d.revoked = true
-		return late
-	}
-	return result
-}
-
-// checkAll is check for a handler. A batch is late if it has lost a record, and has none left in flight.
-func (s *settler) checkAll(ctx context.Context, head *Delivery) Result {
-	if !head.isShared() {
-		return s.check(ctx, head)
-	}
-	results, err := s.sendAll(ctx, questions(head.records()))
-	switch {
-	case remote.IsOutage(err):
-		return unanswered
-	case slices.Contains(results, settled):
+	results := make([]Result, len(open))
+	s.sendEach(ctx, open, Settlement{Outcome: Keep}, results) // the records stay in flight, so no settlement waits
+	if slices.Contains(results, settled) {
 		return settled
-	case slices.ContainsFunc(head.records(), func(d *Delivery) bool { return !d.isSettled() }):
+	}
+
+	// The broker also says late after the worker's own settlement, so only the delivery can tell a revocation.
+	st.mu.Lock()
+	defer st.mu.Unlock()
+	st.awaitSettling(open)
+	for i, d := range open {
+		if results[i] == late {
+			d.recordState.step(recordIsLost)
+		}
+	}
+	switch {
+	case slices.ContainsFunc(open, (*Delivery).isInFlight):
+		return unanswered
+	case slices.ContainsFunc(records, (*Delivery).isRevoked):
 		return late
 	}
 	return settledBefore
 }
 
-// questions returns the settlements that ask whether the records are in flight.
-func questions(batch []*Delivery) []Settlement {
-	list := make([]Settlement, len(batch))
-	for i, d := range batch {
-		list[i] = d.settlement(Keep)
+// settlements returns a settlement like how for each record.
+func settlements(records []*Delivery, how Settlement) []Settlement {
+	list := make([]Settlement, len(records))
+	for i, d := range records {
+		how.Partition, how.Delivery = d.Partition, d.Delivery
+		list[i] = how
 	}
 	return list
+}
+
+// sendEach sends a settlement like how for each record, in one call, and sets their results.
+func (s *settler) sendEach(ctx context.Context, records []*Delivery, how Settlement, results []Result) {
+	if len(records) == 1 { // only this call takes a back-off, and it allocates nothing
+		how.Partition, how.Delivery = records[0].Partition, records[0].Delivery
+		results[0] = s.send(ctx, how)
+		return
+	}
+	answers, err := s.sendAll(ctx, settlements(records, how))
+	for i := range results {
+		if err == nil {
+			results[i] = answers[i]
+		} else {
+			results[i] = resultAfter(err)
+		}
+	}
+}
+
+// resultAfter returns the result of a settlement whose call has failed.
+func resultAfter(err error) Result {
+	if remote.IsOutage(err) {
+		return unanswered
+	}
+	return late // the member has left, or the broker is closed
 }
 
 // send sends one settlement to the broker, and returns its result.
 func (s *settler) send(ctx context.Context, settlement Settlement) Result {
 	result, err := s.member.Settle(ctx, settlement)
-	switch {
-	case err == nil:
+	if err == nil {
 		return result
-	case remote.IsOutage(err):
-		return unanswered
-	case errors.Is(err, broker.ErrDamaged): // the member may remain, and then its record would stay in flight
+	}
+	if errors.Is(err, broker.ErrDamaged) { // the member may remain, and then its record would stay in flight
 		s.state.stopAsGone(err)
 	}
-	return late // the member has left, or the broker is closed
+	return resultAfter(err)
 }
 
 // sendAll sends any number of settlements to the broker, and returns their results.
@@ -197,7 +207,7 @@ func (s *settler) checkMember(ctx context.Context) {
 
 // dropRevoked removes the records that were revoked while their batch waited.
 func (s *settler) dropRevoked(batch []*Delivery) []*Delivery {
-	results, err := s.sendAll(s.state.taking, questions(batch))
+	results, err := s.sendAll(s.state.taking, settlements(batch, Settlement{Outcome: Keep}))
 	if err != nil && !remote.IsOutage(err) { // the next call reports it
 		return nil
 	}
@@ -218,7 +228,7 @@ scan:
 		handling := s.state.holdings.beginScan()
 		s.state.mu.Unlock()
 		for _, d := range handling {
-			switch s.checkAll(context.Background(), d) {
+			switch s.check(context.Background(), d.records()) {
 			case unanswered:
 				continue scan
 			case late:

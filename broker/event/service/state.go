@@ -30,6 +30,8 @@ type state struct {
 	callbacks callbacks
 	notices   notices
 	changed   chan struct{} // closed to wake await; nil if no call waits
+
+	settlingEnded sync.Cond // wakes awaitSettling; changed would wake the supervisor for each record
 }
 
 func newState(o *Options) *state {
@@ -37,6 +39,7 @@ func newState(o *Options) *state {
 	st.taking, st.stopTaking = context.WithCancel(context.Background())
 	st.membership, st.signalLeft = context.WithCancel(context.Background())
 	st.open, st.signalClose = context.WithCancel(context.Background())
+	st.settlingEnded.L = &st.mu
 	st.holdings.forgetsLate = o.ForgetLate
 	st.callbacks.done = !o.Callbacks
 	return st

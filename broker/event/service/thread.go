@@ -73,6 +73,11 @@ func (h holding) isHandingOver(ctx context.Context, me Member, toMe bool) bool {
 	return isSameDelivery && (p.Owned || !toMe)
 }
 
+// revoke takes the record from its holder, and counts no attempt.
+func (h holding) revoke() {
+	h.service.settler.revoke([]*Delivery{h.delivery}, Settlement{Outcome: Release}, nil)
+}
+
 // takeOver takes the records from their holder as soon as this loop owns their partitions, until the
 // caller calls stop.
 func (s *Service) takeOver(outer []holding) (stop func()) {
@@ -81,7 +86,7 @@ func (s *Service) takeOver(outer []holding) (stop func()) {
 		moved := s.member.WatchDeliveries(ctx) // before the checks, so that no change is missed
 		for _, h := range outer {
 			if ctx.Err() == nil && h.isHandingOver(ctx, s.member, true) && ctx.Err() == nil {
-				h.service.settler.revoke(h.delivery, Release, "", nil)
+				h.revoke()
 			}
 		}
 		return moved
@@ -106,8 +111,8 @@ func (s *Service) beforeGroupWait(ctx context.Context, caller Caller) Caller {
 			continue
 		}
 		if h.isHandingOver(ctx, s.member, false) {
-			h.service.settler.revoke(h.delivery, Release, "", nil)
-		} else if h.service.settler.check(ctx, h.delivery) > late {
+			h.revoke()
+		} else if h.service.settler.check(ctx, []*Delivery{h.delivery}) > late {
 			caller.Service = h.service
 			caller.Delivery = h.delivery.Delivery
 		}
