@@ -38,6 +38,8 @@ type Topic struct {
 	IDs        int64      `json:"ids,omitempty"`
 	// IDWindow is in milliseconds. It is nil if the topic has the default window, and no id in it.
 	IDWindow *int64 `json:"id_window_ms,omitempty"`
+	// Duplicates is the number of records that were ever dropped because the topic remembered their id.
+	Duplicates int64 `json:"duplicates,omitempty"`
 	// History is the zero value if the topic has neither a limit for its history nor records in it.
 	History History `json:"history,omitzero"`
 	// HistoryCut is nil unless the history lacks records that its limits would keep. [NewTopic] does not set it.
@@ -100,6 +102,7 @@ type Group struct {
 	PausedSince  *time.Time `json:"paused_since,omitempty"`
 	Replaying    bool       `json:"replaying,omitempty"` // whether the group gets records of the history
 	FullWindows  int        `json:"full_windows,omitempty"`
+	HeldBack     int        `json:"held_back,omitempty"`
 }
 
 // Look returns the overview of the broker. It changes nothing, and its time does not depend on the number of records.
@@ -187,6 +190,7 @@ func NewTopic(name string, s event.TopicStatus) Topic {
 		Groups:     []Group{},
 		Blocked:    Blocked(s.Blocked),
 		IDs:        s.IDs,
+		Duplicates: s.Duplicates,
 		History:    NewHistory(s.History),
 	}
 	if s.IDs > 0 || s.IDWindow != event.DefaultIDWindow {
@@ -215,6 +219,7 @@ func NewTopic(name string, s event.TopicStatus) Topic {
 			PausedSince:  optional(g.PausedSince),
 			Replaying:    g.Replaying,
 			FullWindows:  g.FullWindows,
+			HeldBack:     g.HeldBack,
 		})
 	}
 	return t

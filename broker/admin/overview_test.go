@@ -78,6 +78,11 @@ func TestNewTopic_ShowsAPauseAndTheWaitOfADueRecord(t *testing.T) {
 	assert.Equal(t, []*time.Time{&paused, &due}, []*time.Time{g.PausedSince, g.WaitingSince})
 }
 
+func TestNewTopic_ShowsHeldBackRecords(t *testing.T) {
+	g := NewTopic("t", event.TopicStatus{Groups: []event.GroupStatus{{HeldBack: 3}}}).Groups[0]
+	assert.Contains(t, string(must(json.Marshal(g))), `"held_back":3`)
+}
+
 func TestLook_AsJSON(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		s := newShop(t, 10)

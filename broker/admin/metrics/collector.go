@@ -61,6 +61,8 @@ func ofGroup(name, help string) *prometheus.Desc {
 var topicMetrics = []metric[admin.Topic]{
 	{ofTopic("sent_records_total", "Records that have entered a partition."), counter,
 		func(t admin.Topic) float64 { return float64(t.Sent) }},
+	{ofTopic("duplicate_records_total", "Records that were dropped because the topic remembered their id."), counter,
+		func(t admin.Topic) float64 { return float64(t.Duplicates) }},
 	{ofTopic("retained_records",
 		"Queued records; without the history, and without those that only the window of a group holds."), gauge,
 		func(t admin.Topic) float64 { return float64(t.Retained) }},

@@ -44,6 +44,7 @@ func withGroup(g event.GroupStatus, due time.Time) func() (map[string]event.Topi
 			Delayed:    6,
 			NextDue:    due,
 			IDs:        8,
+			Duplicates: 13,
 			Blocked:    event.Blocked{ByBytes: 2, ByBatch: 3, ForDelays: 4},
 			Groups:     []event.GroupStatus{g},
 
@@ -91,6 +92,7 @@ eventbroker_topic_blocked_partitions{cause="delayed",topic="t"} 4
 eventbroker_topic_blocked_partitions{cause="max_bytes",topic="t"} 2
 eventbroker_topic_capacity_records{topic="t"} 40
 eventbroker_topic_delayed_records{topic="t"} 6
+eventbroker_topic_duplicate_records_total{topic="t"} 13
 eventbroker_topic_full_partitions{topic="t"} 1
 eventbroker_topic_history_age_seconds{topic="t"} 80
 eventbroker_topic_history_bytes{topic="t"} 4100

@@ -115,6 +115,17 @@ func TestSend_SaysThatAnUnknownOutcomeWithAnIDIsSafeToRepeat(t *testing.T) {
 	assert.ErrorContains(t, err, "the batch of lines 1 through 2 was sent is unknown, but its ids make it safe")
 }
 
+func TestStatus_CountsDuplicates(t *testing.T) {
+	f := newFixture(t, 1)
+	ok(t, "create", f.home, "other", "g")
+	ok(t, "send", f.home, "orders", "first", "--id", "a")
+	assert.NotContains(t, ok(t, "status", f.home), "DUPLICATES")
+	ok(t, "send", f.home, "orders", "second", "--id", "a")
+	ok(t, "send", f.home, "orders", "third", "--id", "a")
+	assert.Regexp(t, `IDS +DUPLICATES\norders .*\) +2\nother .* 0 +0\n`, ok(t, "status", f.home))
+	assert.Contains(t, ok(t, "status", f.home, "--json"), `"duplicates":2`)
+}
+
 func TestCreate_SetsTheIDWindow(t *testing.T) {
 	f := newFixture(t, 1)
 	assert.NotRegexp(t, `IDS|"ids"|id_window`, ok(t, "status", f.home)+ok(t, "status", f.home, "--json"))

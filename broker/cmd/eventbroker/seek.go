@@ -40,6 +40,10 @@ record. Settle that record first, or skip it with the offset that the error name
 In a group that is ordered by partition, a seek to a failing record ends its back-off
 and resets its attempts.
 
+If the handler sends results with ids, a replay repeats these ids, and the results
+are dropped as duplicates; status counts them. To get new results, first deploy the
+handler with a new version in their ids, such as order-17/v2.
+
 ` + timeHelp,
 		Example: `  eventbroker seek orders.db orders billing --to end                skip all that wait now
   eventbroker seek orders.db orders billing --partition 2 --to 18   continue at offset 18

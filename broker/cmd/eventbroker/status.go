@@ -42,18 +42,19 @@ or fix it. The paused groups, the histories that were cut short, the topics and 
 groups follow; with a TOPIC, so do the members' names. The last line names the broker,
 with the absolute path of a file.
 
-  QUEUED     records that some group has not settled, or that wait for a first group
-  DELAYED    records that have not entered their partition, and when the first is due
-  IDS        ids that the topic remembers for its id window, and for how long
-  HISTORY    settled records that the topic keeps, too; see eventbroker retain
-  MEMBERS    services and loops that run the group, by default named HOST-PID-RANDOM
-  LAG        records that the group has not settled, without its dead letters
-  OLDEST     longest wait of a record, since it was sent or due; unknown after publish,
-             and replay while the group gets records of the history
-  IN FLIGHT  records that members have now, also prefetched ones, and the longest time
-  RETRYING   records that have failed, and get another attempt
-  DEAD       dead letters: records that were rejected, or whose last attempt has failed
-  ACKED      all acknowledged records so far; FAILED: all failed attempts
+  QUEUED      records that some group has not settled, or that wait for a first group
+  DELAYED     records that have not entered their partition, and when the first is due
+  IDS         ids that the topic remembers for its id window, and for how long
+  DUPLICATES  all records so far that were dropped because their id was known
+  HISTORY     settled records that the topic keeps, too; see eventbroker retain
+  MEMBERS     services and loops that run the group, by default named HOST-PID-RANDOM
+  LAG         records that the group has not settled, without its dead letters
+  OLDEST      longest wait of a record, since it was sent or due; unknown after publish,
+              and replay while the group gets records of the history
+  IN FLIGHT   records that members have now, also prefetched ones, and the longest time
+  RETRYING    records that have failed, and get another attempt
+  DEAD        dead letters: records that were rejected, or whose last attempt has failed
+  ACKED       all acknowledged records so far; FAILED: all failed attempts
 
 LAG also counts redelivered dead letters, so it can be above QUEUED. If several groups
 that are ordered by key are far behind with different records, QUEUED may be too low.

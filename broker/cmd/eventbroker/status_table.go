@@ -30,6 +30,10 @@ func topicTable(shown []admin.Topic, now time.Time) []string {
 	if showsIDs {
 		rows[0] += "\tIDS"
 	}
+	showsDuplicates := slices.ContainsFunc(shown, func(t admin.Topic) bool { return t.Duplicates > 0 })
+	if showsDuplicates {
+		rows[0] += "\tDUPLICATES"
+	}
 	for _, t := range shown {
 		delayed := figure.Number(t.Delayed)
 		if t.NextDue != nil {
@@ -38,6 +42,9 @@ func topicTable(shown []admin.Topic, now time.Time) []string {
 		row := []string{t.Name, strconv.Itoa(t.Partitions), figure.Number(t.Queued), delayed, figure.Number(t.Sent)}
 		if showsIDs {
 			row = append(row, describeWindow(&t))
+		}
+		if showsDuplicates {
+			row = append(row, figure.Number(t.Duplicates))
 		}
 		rows = append(rows, strings.Join(row, "\t"))
 	}

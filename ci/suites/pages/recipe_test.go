@@ -111,10 +111,28 @@ func TestRecipes_PipelineSendsEachResultOnce(t *testing.T) {
 	many.run()
 	assert.Equal(t, "12", many.evaluate("pipeline.db", invoices), "each record has its own id")
 
-	withoutID := pipeline(t).with(", id=record.id", "")
+	withoutID := pipeline(t).with(", id=invoice_id", "")
 	withoutID.killAfter("sent =")
 	withoutID.run()
 	assert.Equal(t, "2", withoutID.evaluate("pipeline.db", invoices))
+}
+
+// The replay is that of history.md. The group mail has no worker, so the topic keeps all invoices.
+func TestRecipes_PipelineCorrectsItsResultsWithANewVersion(t *testing.T) {
+	t.Parallel()
+	const order = `broker.send("orders", "a book", id="order-17")`
+	const counts = "sum(r.payload == 'pay 2 for a book' for r in b.peek('invoices', 'mail', 0, 0, 1000)), " +
+		"b.inspect('invoices').duplicates"
+	r := pipeline(t)
+	r.with(order, `broker.retain("orders", seconds=3600)
+    broker.send_many("orders", [ProducerRecord("a book", id=str(i)) for i in range(100)])`).
+		with("import time\n", "import time\nfrom eventbroker import ProducerRecord\n").run()
+
+	fixed := r.with("pay for", "pay 2 for").with(order, `broker.seek_to("orders", "billing", "oldest")`)
+	fixed.run()
+	assert.Equal(t, "0 100", r.evaluate("pipeline.db", counts))
+	fixed.with("VERSION = 1", "VERSION = 2").run()
+	assert.Equal(t, "100 100", r.evaluate("pipeline.db", counts))
 }
 
 // The topic of the invoices is full. The handler sends SIGTERM, and then waits for room.

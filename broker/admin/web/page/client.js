@@ -56,6 +56,7 @@
  * @property {number} delayed
  * @property {string?} next_due
  * @property {number} [ids]
+ * @property {number} [duplicates]
  * @property {{duration_ms: number, max_bytes: number, records: number, bytes: number, since: string?}} [history]
  * @property {{time: string, text: string, advice: string}} [history_cut]
  * @property {Group[]} groups

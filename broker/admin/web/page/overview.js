@@ -112,6 +112,7 @@ const topicSummary = (topic) =>
     topic.history_cut && `history cut short ${duration(age(topic.history_cut.time))} ago`,
     delayedOf(topic),
     `${number(topic.sent)} sent`,
+    !!topic.duplicates && `${plural(topic.duplicates, "duplicate")} dropped`,
     !!topic.ids && `${plural(topic.ids, "id")} remembered`,
   ]
     .filter(Boolean)
