@@ -14,7 +14,7 @@ import (
 // Only a checkpoint says which blocks are in use, so a salvage cannot do without one. The file therefore has a second
 // copy of the checkpoint that the header names, after a label. It follows the header directly, so it survives if the
 // file's end is cut off. Only a salvage needs it. Its space counts as free: new blocks merely avoid it, and a full disk
-// or an earlier release may overwrite it.
+// may overwrite it.
 
 // secondCopyEnd returns where the space for the second copy of a checkpoint with this size ends. That space leaves room
 // to grow, and has whole pages.

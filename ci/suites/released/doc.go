@@ -15,8 +15,9 @@
 //     d0a62878 moves into pages.
 //   - A cluster of the last release is upgraded under load. With --all, the clients of both versions share a group
 //     meanwhile, and the clients of the releases with a lower level are refused.
-//   - This version and a made-up next level share a file. With --all, the next level opens the samples.
-//   - During an upgrade, the last release's worker, check and salvage work beside this version, until the level rises.
+//   - This version upgrades a killed file and a full file of the last release, and refuses a file that the release has
+//     open. With --all, a made-up next level does the same to this version, and opens the samples.
+//   - During an upgrade, the last release's check and salvage work beside this version's replicas.
 //
 // # Programs: the last release
 //

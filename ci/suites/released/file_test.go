@@ -5,30 +5,38 @@ package released_test
 import (
 	"bufio"
 	"bytes"
-	"context"
 	"fmt"
 	"os"
 	"path/filepath"
 	"strconv"
 	"strings"
+	"sync"
+	"syscall"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-
-	"github.com/eventbroker/eventbroker/broker"
-	"github.com/eventbroker/eventbroker/broker/event"
-	"github.com/eventbroker/eventbroker/broker/file"
 )
 
 const fileClient = "ci/suites/released/testdata/fileclient/main.go"
 
-// A fileRig has a file, and the paths of testdata/fileclient in two versions. The test itself has today's version.
+// The errors of a version that meets the other.
+const (
+	usedByOlder    = "is used by an older version of the library; stop all its processes"
+	writtenByNewer = "was written by a newer version of the library"
+)
+
+// A fileRig has a file with three records, and the paths of testdata/fileclient in two versions.
 type fileRig struct {
-	t           *testing.T
-	path        string
-	today, next string
+	t            *testing.T
+	path         string
+	older, newer string
+}
+
+func newFileRig(t *testing.T, older, newer string) *fileRig {
+	r := &fileRig{t, filepath.Join(t.TempDir(), "orders.db"), older, newer}
+	r.run(older, "create")
+	return r
 }
 
 // The file of an event broker is a promise at each level that has samples, also before a release.
@@ -39,72 +47,34 @@ func TestFileLevels(t *testing.T) {
 			assert.DirExists(t, fmt.Sprint("testdata/file-", levelOf(t, release)), "see codectest.Record")
 		}
 	}
-	today := todaysTree(t).buildAlone(t, fileClient)
-	next := todaysTree(t).buildAlone(t, fileClient, "-overlay="+nextLevel(t))
-	for name, test := range map[string]func(*fileRig){
-		"a newer version reads and waits":     (*fileRig).readAndWait,
-		"a newer version recovers the file":   (*fileRig).recoverFile,
-		"a newer version appends a call":      func(r *fileRig) { r.upgrade(1) },
-		"a newer version writes a checkpoint": func(r *fileRig) { r.upgrade(broker.MaxMaxPayload / 2) }, // longer than a journal
-	} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			test(&fileRig{t, filepath.Join(t.TempDir(), "orders.db"), today, next})
-		})
-	}
-}
-
-// Versions may wait in different places of the lock file, so a made-up next level cannot stand for a release here.
-func TestFileLevels_AWorkerOfTheLastReleaseWaits(t *testing.T) {
-	t.Parallel()
 	last := lastRelease(t)
 	older := last.buildAlone(t, todaysTree(t).path(fileClient))
-	for _, order := range []string{"partition", "key"} {
-		t.Run(order, func(t *testing.T) {
-			t.Parallel()
-			r := &fileRig{t: t, path: filepath.Join(t.TempDir(), "orders.db")}
-			r.shareWithWorker(older, order, levelOf(t, last) < levelOf(t, todaysTree(t)))
-		})
-	}
-}
-
-// shareWithWorker waits and reads beside an idle worker of an older version, and then publishes.
-func (r *fileRig) shareWithWorker(older, order string, raisesLevel bool) {
-	worker := todaysTree(r.t).command(r.t, older, r.path, "work", order)
-	output, err := worker.StdoutPipe()
-	require.NoError(r.t, err)
-	require.NoError(r.t, worker.Start())
-	r.t.Cleanup(func() { _ = worker.Wait() }) // the end of the test kills it
-	lines := bufio.NewScanner(output)
-	nextLine := func() string {
-		require.True(r.t, lines.Scan(), "the worker has ended")
-		return lines.Text()
-	}
-	require.Equal(r.t, "waiting", nextLine())
-
-	b, err := file.Open(r.path, file.Options{Timeout: time.Minute})
-	require.NoError(r.t, err)
-	r.t.Cleanup(func() { _ = b.Close() })
-	ctx, cancel := context.WithTimeout(r.t.Context(), 2*time.Minute)
-	defer cancel()
-	for size := 1; size <= 3; size++ { // each publisher dies, and either version may end its session
-		r.run(older, "publish", strconv.Itoa(size))
-		require.NoError(r.t, b.WaitIdle(ctx, "orders", "work"))
-		require.Equal(r.t, strings.Repeat("x", size), nextLine())
-	}
-
-	_, err = b.Publish("orders", 0, "new")
-	require.NoError(r.t, err)
-	if !raisesLevel {
-		require.Equal(r.t, "new", nextLine())
+	newer := todaysTree(t).buildAlone(t, fileClient)
+	if levelOf(t, last) == levelOf(t, todaysTree(t)) {
+		r := newFileRig(t, older, newer)
+		_, nextLine := r.startWorker()
+		r.run(newer, "publish", "shared")
+		require.Equal(t, "shared", nextLine(), "two versions of one level share a file")
 		return
 	}
-	require.Contains(r.t, nextLine(), "was written by a newer version of the library")
-	service, err := b.Serve("orders", "work", func(context.Context, *event.HeldRecord) error { return nil },
-		event.ServeOptions{Order: map[string]event.Order{"partition": event.ByPartition, "key": event.ByKey}[order]})
-	require.NoError(r.t, err)
-	require.NoError(r.t, b.WaitIdle(ctx, "orders", "work"))
-	require.NoError(r.t, service.Close())
+	testFileUpgrade(t, older, newer)
+}
+
+// A later version must be able to upgrade today's file in the same way.
+func TestFileLevels_NextLevel(t *testing.T) {
+	t.Parallel()
+	if !everyWay() {
+		t.Skip("only with ci/released --all, because it compiles the broker again")
+	}
+	today := todaysTree(t).buildAlone(t, fileClient)
+	next := todaysTree(t).buildAlone(t, fileClient, "-overlay="+nextLevel(t))
+	testFileUpgrade(t, today, next)
+
+	r := newFileRig(t, today, next)
+	r.run(today, "publish", "old")
+	r.run(next, "publish", "new")
+	r.run(next, "publish", "new")
+	assert.Equal(t, "0\n1\n2\nold\nnew#\nnew##\n", r.run(next, "drain"), "see nextLevel")
 }
 
 // A made-up next level must read each sample by the sample's own level.
@@ -118,122 +88,125 @@ func TestFileLevels_TheNextLevelOpensTheSamples(t *testing.T) {
 	assert.Contains(t, output, "--- PASS: TestFileFormat_Samples")
 }
 
-// create returns a connection to a new file with numbered records.
-func (r *fileRig) create(records int) *event.Broker {
-	b, err := file.Open(r.path, file.Options{Timeout: time.Minute})
-	require.NoError(r.t, err)
-	r.t.Cleanup(func() { _ = b.Close() })
-	_, err = b.Create("orders", 1)
-	require.NoError(r.t, err)
-	_, err = b.CreateGroup("orders", "work")
-	for n := 0; n < records && err == nil; n++ {
-		_, err = b.Publish("orders", 0, strconv.Itoa(n))
+func testFileUpgrade(t *testing.T, older, newer string) {
+	for name, test := range map[string]func(*fileRig){
+		"an older worker runs":        (*fileRig).meetWorker,
+		"an older process was killed": (*fileRig).upgradeKilled,
+		"both versions start at once": (*fileRig).startAtOnce,
+		"the disk is full":            (*fileRig).drainFull,
+	} {
+		t.Run(name, func(t *testing.T) { test(newFileRig(t, older, newer)) })
 	}
-	require.NoError(r.t, err)
-	return b
+}
+
+func (r *fileRig) try(version string, args ...string) (string, error) {
+	return standardOutput(todaysTree(r.t).command(r.t, version, append([]string{r.path}, args...)...))
 }
 
 func (r *fileRig) run(version string, args ...string) string {
 	r.t.Helper()
-	return todaysTree(r.t).run(r.t, version, append([]string{r.path}, args...)...)
-}
-
-// readAndWait has a service of today's version handle all records, while the next version follows its calls.
-func (r *fileRig) readAndWait() {
-	const records = 3000 // their calls fill several journals
-	b := r.create(records)
-	require.Equal(r.t, "members [] committed 0 lag 3000 attempts 0 dead []\n", r.run(r.next, "look"))
-	waiter := todaysTree(r.t).command(r.t, r.next, r.path, "wait")
-	waiter.Stderr = r.t.Output()
-	output, err := waiter.StdoutPipe()
+	output, err := r.try(version, args...)
 	require.NoError(r.t, err)
-	require.NoError(r.t, waiter.Start())
-	line, _ := bufio.NewReader(output).ReadString('\n')
-	require.Equal(r.t, "waiting\n", line)
-
-	service, err := b.Serve("orders", "work", func(context.Context, *event.HeldRecord) error { return nil }, event.ServeOptions{Member: "older"})
-	require.NoError(r.t, err)
-	require.NoError(r.t, waiter.Wait())
-	const idle = "members [older] committed 3000 lag 0 attempts 0 dead []\n"
-	assert.Equal(r.t, idle, r.run(r.next, "look"))
-	assert.Equal(r.t, idle, r.run(r.today, "look"))
-	assert.True(r.t, service.Running())
-	assert.NoError(r.t, service.Close())
+	return output
 }
 
-// recoverFile has the next version end the session of a dead process, and write a checkpoint and a backup.
-func (r *fileRig) recoverFile() {
-	require.NoError(r.t, r.create(3).Close())
-	r.run(r.today, "die")
-	const want = "members [] committed 1 lag 2 attempts 1 dead [orders/0/0 \"0\"]\n"
-	assert.Equal(r.t, want, r.run(r.next, "look"))
-	assert.Equal(r.t, want, todaysTree(r.t).run(r.t, r.today, r.path+".backup", "look"))
-	assert.Equal(r.t, want, r.run(r.today, "look"))
-}
-
-// upgrade has the next version publish a record of this size, while today's version publishes and has a service.
-func (r *fileRig) upgrade(size int) {
-	const handled = 5
-	b, holding := r.create(2*handled), make(chan struct{})
-	service, err := b.Serve("orders", "work", func(ctx context.Context, record *event.HeldRecord) error {
-		if record.Offset == handled {
-			close(holding)
-			<-ctx.Done()
-		}
-		return nil
-	}, event.ServeOptions{})
-	require.NoError(r.t, err)
-	ctx, cancel := context.WithTimeout(r.t.Context(), 2*time.Minute)
-	defer cancel()
-	select {
-	case <-holding:
-	case <-ctx.Done():
-		require.FailNow(r.t, "the service has not taken its records")
-	}
-	published, refusal := 2*handled, make(chan error, 1)
-	go func() {
-		for ; ctx.Err() == nil; published++ {
-			if _, err := b.Publish("orders", 0, strconv.Itoa(published)); err != nil {
-				refusal <- err
-				return
-			}
-			time.Sleep(time.Millisecond)
-		}
-		refusal <- ctx.Err()
-	}()
-
-	r.run(r.next, "publish", strconv.Itoa(size))
-	r.requireNewer(<-refusal)
-	r.requireNewer(service.Wait(ctx))
-	_, err = b.Topics()
-	r.requireNewer(err)
-	r.requireRefusedOpen()
-
-	// The older connection is not closed, but its member must leave.
-	r.run(r.next, "publish", "2")
-	var want strings.Builder
-	for n := handled; n < published; n++ {
-		fmt.Fprintln(&want, n)
-	}
-	want.WriteString("first#\nxx##\n") // see nextLevel
-	require.Equal(r.t, want.String(), strings.Replace(r.run(r.next, "drain"), strings.Repeat("x", size), "first", 1))
-	require.NoError(r.t, b.Close())
-	r.requireRefusedOpen()
-}
-
-func (r *fileRig) requireNewer(err error) {
-	r.t.Helper()
-	require.ErrorIs(r.t, err, broker.ErrInvalidArgument)
-	require.ErrorContains(r.t, err, "was written by a newer version of the library")
-}
-
-func (r *fileRig) requireRefusedOpen() {
+// withoutChange fails if the steps change a byte of the file.
+func (r *fileRig) withoutChange(steps func()) {
 	r.t.Helper()
 	before, err := os.ReadFile(r.path)
 	require.NoError(r.t, err)
-	_, err = file.Open(r.path, file.Options{})
-	r.requireNewer(err)
+	steps()
 	after, err := os.ReadFile(r.path)
 	require.NoError(r.t, err)
-	require.True(r.t, bytes.Equal(before, after), "open has changed the file")
+	require.True(r.t, bytes.Equal(before, after), "the file has changed")
+}
+
+// requireRefused requires that the version can neither read nor open the file.
+func (r *fileRig) requireRefused(version, reason string) {
+	r.t.Helper()
+	r.withoutChange(func() {
+		for _, verb := range []string{"look", "open"} {
+			_, err := r.try(version, verb)
+			require.ErrorContains(r.t, err, reason, verb)
+		}
+	})
+}
+
+// startWorker returns a worker of the older version that has handled the three records.
+func (r *fileRig) startWorker() (_ *os.Process, nextLine func() string) {
+	worker := todaysTree(r.t).command(r.t, r.older, r.path, "work")
+	output, err := worker.StdoutPipe()
+	require.NoError(r.t, err)
+	require.NoError(r.t, worker.Start())
+	r.t.Cleanup(func() { _ = worker.Wait() }) // the end of the test kills it
+	lines := bufio.NewScanner(output)
+	nextLine = func() string {
+		require.True(r.t, lines.Scan(), "the worker has ended")
+		return lines.Text()
+	}
+	require.ElementsMatch(r.t, []string{"waiting", "0", "1", "2"},
+		[]string{nextLine(), nextLine(), nextLine(), nextLine()})
+	return worker.Process, nextLine
+}
+
+// meetWorker starts the newer version beside a worker of the older version, and again after that worker's end.
+func (r *fileRig) meetWorker() {
+	worker, nextLine := r.startWorker()
+	require.NoError(r.t, worker.Signal(syscall.SIGSTOP)) // otherwise its own maintenance would change the file
+	_, err := syscall.Wait4(worker.Pid, nil, syscall.WUNTRACED, nil)
+	require.NoError(r.t, err)
+	r.requireRefused(r.newer, usedByOlder)
+	require.NoError(r.t, worker.Signal(syscall.SIGCONT))
+	r.run(r.older, "publish", "later")
+	require.Equal(r.t, "later", nextLine())
+
+	require.NoError(r.t, worker.Kill())
+	_, err = worker.Wait()
+	require.NoError(r.t, err)
+	assert.Contains(r.t, r.run(r.newer, "open"), "members [] ")
+	r.requireRefused(r.older, writtenByNewer)
+}
+
+func (r *fileRig) upgradeKilled() {
+	r.run(r.older, "die")
+	const want = "members [] committed 1 lag 2 attempts 1 dead [orders/0/0 \"0\"]\n"
+	r.withoutChange(func() {
+		assert.Equal(r.t, want, r.run(r.newer, "look"))
+		assert.Equal(r.t, want, r.run(r.older, "look"))
+	})
+	assert.Equal(r.t, want, r.run(r.newer, "open"))
+	r.requireRefused(r.older, writtenByNewer)
+	assert.Equal(r.t, "1\n2\n", r.run(r.newer, "drain"))
+}
+
+// startAtOnce lets processes of both versions publish. Each must succeed, or name the other version and store nothing.
+func (r *fileRig) startAtOnce() {
+	results := make([]error, 12)
+	var publishers sync.WaitGroup
+	for i := range results {
+		publishers.Go(func() { _, results[i] = r.try([]string{r.older, r.newer}[i%2], "publish", fmt.Sprint("p", i)) })
+	}
+	publishers.Wait()
+	want := []string{"0", "1", "2"}
+	for i, err := range results {
+		if err == nil {
+			want = append(want, fmt.Sprint("p", i))
+		} else {
+			assert.ErrorContains(r.t, err, []string{writtenByNewer, usedByOlder}[i%2])
+		}
+	}
+	assert.Greater(r.t, len(want), 3)
+	drained := strings.ReplaceAll(r.run(r.newer, "drain"), "#", "") // see nextLevel
+	assert.ElementsMatch(r.t, want, strings.Fields(drained))
+}
+
+// drainFull has the newer version upgrade and drain a file that cannot grow.
+func (r *fileRig) drainFull() {
+	limited := func(version, verb string) string {
+		return todaysTree(r.t).run(r.t, "sh", "-c", `ulimit -f 6000 && exec "$@"`, "sh", version, r.path, verb)
+	}
+	published, err := strconv.Atoi(strings.TrimSpace(limited(r.older, "fill")))
+	require.NoError(r.t, err)
+	require.Greater(r.t, published, 500, "several journals")
+	assert.Equal(r.t, 3+published, strings.Count(limited(r.newer, "drain"), "\n"))
 }

@@ -1,11 +1,13 @@
 // Command fileclient uses the group "work" of the topic "orders" in a file. The tests build it with two versions.
 //
-//	fileclient PATH look          makes calls without an effect, writes PATH.backup, and prints the state
-//	fileclient PATH wait          prints "waiting", and waits until the group is idle
+//	fileclient PATH create        creates the file with three records
+//	fileclient PATH look          prints the state, as the command's status reads it
+//	fileclient PATH open          opens the file, and prints the state
 //	fileclient PATH die           makes a dead letter, takes a record, and ends without closing the file
-//	fileclient PATH publish SIZE  publishes a record of this size, and ends without closing the file
-//	fileclient PATH drain         waits until the group has no members, and prints its records
-//	fileclient PATH work ORDER    creates the file, prints "waiting", each payload, and the error that ends its service
+//	fileclient PATH publish TEXT  publishes a record, and ends without closing the file
+//	fileclient PATH fill          publishes until the disk is full, prints how often, and ends without closing the file
+//	fileclient PATH drain         prints and acknowledges all records
+//	fileclient PATH work          prints "waiting", and then each payload
 package main
 
 import (
@@ -25,55 +27,61 @@ import (
 
 func main() {
 	time.AfterFunc(2*time.Minute, func() { log.Fatal("timed out") })
-	b := must(file.Open(os.Args[1], file.Options{NoCreate: os.Args[2] != "work", Timeout: time.Minute}))
+	open := file.Open
+	if os.Args[2] == "look" {
+		open = file.View
+	}
+	b := must(open(os.Args[1], file.Options{NoCreate: os.Args[2] != "create", Timeout: time.Minute}))
 	switch os.Args[2] {
-	case "look":
+	case "create":
+		must(b.Create("orders", 1))
+		must(b.CreateGroup("orders", "work"))
+		for n := range 3 {
+			must(b.Publish("orders", 0, strconv.Itoa(n)))
+		}
+	case "look", "open":
 		look(b)
-	case "wait":
-		wait(b)
 	case "die":
 		must(b.JoinWith("orders", "work", "worker", event.Rules{}))
 		first := must(b.NextAt("orders", "work", "worker", nil, 1, time.Now())).Records[0]
 		must(b.NextAt("orders", "work", "worker", []event.Settlement{first.Settle(event.Reject)}, 1, time.Now()))
 		return
 	case "publish":
-		must(b.Publish("orders", 0, strings.Repeat("x", must(strconv.Atoi(os.Args[3])))))
+		must(b.Publish("orders", 0, os.Args[3]))
+		return
+	case "fill":
+		fill(b)
 		return
 	case "drain":
 		drain(b)
 	case "work":
-		work(b, map[string]event.Order{"partition": event.ByPartition, "key": event.ByKey}[os.Args[3]])
+		work(b)
 	}
 	check(b.Close())
 }
 
 func look(b *event.Broker) {
-	must(b.Create("orders", 1))
-	must(b.Poll("orders", "work", "nobody", 1))
-	check(b.Backup(os.Args[1] + ".backup"))
 	g := must(b.Describe("orders")).Groups[0]
 	var dead []event.ConsumerRecord
 	for _, failure := range must(b.Failures("orders", "work")) {
 		dead = append(dead, failure.Record)
 	}
-	fmt.Println("members", g.Members, "committed", g.Partitions[0].Committed, "lag", g.Partitions[0].Lag, "attempts", g.Partitions[0].Attempts,
-		"dead", dead)
+	fmt.Println("members", g.Members, "committed", g.Partitions[0].Committed, "lag", g.Partitions[0].Lag,
+		"attempts", g.Partitions[0].Attempts, "dead", dead)
 }
 
-func wait(b *event.Broker) {
-	short, cancel := context.WithTimeout(context.Background(), time.Millisecond)
-	defer cancel()
-	if err := b.WaitIdle(short, "orders", "work"); !errors.Is(err, broker.ErrTimedOut) {
-		log.Fatal("the group is not busy: ", err)
+func fill(b *event.Broker) {
+	for n := 0; ; n++ {
+		_, err := b.Publish("orders", 0, strings.Repeat("x", 1000))
+		if errors.Is(err, broker.ErrDiskFull) {
+			fmt.Println(n)
+			return
+		}
+		check(err)
 	}
-	fmt.Println("waiting")
-	check(b.WaitIdle(context.Background(), "orders", "work"))
 }
 
 func drain(b *event.Broker) {
-	for len(must(b.Describe("orders")).Groups[0].Members) > 0 {
-		time.Sleep(10 * time.Millisecond)
-	}
 	must(b.Join("orders", "work", "reader"))
 	for acks := []event.Settlement(nil); ; {
 		records := must(b.NextAt("orders", "work", "reader", acks, 1, time.Now())).Records
@@ -85,12 +93,11 @@ func drain(b *event.Broker) {
 	}
 }
 
-func work(b *event.Broker, order event.Order) {
-	must(b.Create("orders", 1))
+func work(b *event.Broker) {
 	s := must(b.Serve("orders", "work", func(_ context.Context, r *event.HeldRecord) error {
 		fmt.Println(r.Payload)
 		return nil
-	}, event.ServeOptions{Order: order}))
+	}, event.ServeOptions{}))
 	fmt.Println("waiting")
 	fmt.Println(s.Wait(context.Background()))
 }
