@@ -242,6 +242,11 @@ func (r *sampleReader) drain(topic, group string, now time.Time) {
 	}
 }
 
+// A blockWriter is the part of [remote.Paged] that writes a checkpoint of an old level, which a file never does.
+type blockWriter interface {
+	WriteBlocks(codec.Level, remote.BlockReader, remote.BlockWriter, remote.Rewrite) []byte
+}
+
 // Some fields change no answer of a small sample, for example because they only save reads.
 func TestFileFormat_ARestoredSampleKeepsEveryField(t *testing.T) {
 	strained := codectest.FileSamples(t, "strained-closed.db.gz")
@@ -250,7 +255,8 @@ func TestFileFormat_ARestoredSampleKeepsEveryField(t *testing.T) {
 		saved, level, err := s.readCheckpoint(found.epoch)
 		require.NoError(t, err)
 		local := must(newLocalState(&cache{store: s}, found.epoch, saved, level))
-		state := must(local.machine.Save(level, &saver{store: s, tuning: new(newTuning()), minimal: true}))
+		to := &saver{store: s, tuning: new(newTuning()), minimal: true}
+		state := local.machine.(blockWriter).WriteBlocks(level, &cache{store: s}, to, remote.Rewrite{})
 		assert.True(t, bytes.Equal(saved.State, state), "the state of level %d has changed", level)
 	}
 }

@@ -149,7 +149,8 @@ func read(from io.Reader, file io.ReaderAt, latest codec.Level) (*Archive, error
 	_, err := io.ReadFull(r, first)
 	a := &Archive{Snapshots: map[string]any{}}
 	level := codec.Level(first[len(Magic)])
-	if err == nil && codec.Archives <= level && level <= latest {
+	isKnown := codec.Archives <= level && level <= latest
+	if err == nil && isKnown {
 		err = a.read(r, level)
 	}
 	rest, _ := io.Copy(io.Discard, r)
@@ -168,7 +169,7 @@ func read(from io.Reader, file io.ReaderAt, latest codec.Level) (*Archive, error
 			Reason: fmt.Sprintf("was written by a newer version: it has the level %d, and this version knows %d",
 				level, latest),
 		}
-	case err != nil || rest != crc32.Size || level < codec.Archives || string(first[:len(Magic)]) != Magic:
+	case err != nil || rest != crc32.Size || !isKnown || string(first[:len(Magic)]) != Magic:
 		return nil, fmt.Errorf("%w: the backup is malformed", broker.ErrDamaged)
 	}
 	return a, nil

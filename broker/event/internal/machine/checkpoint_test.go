@@ -22,7 +22,7 @@ import (
 // each checkpoint with a machine that never saves.
 type savedFile struct {
 	t            *testing.T
-	level        codec.Level
+	level        codec.Level // of the calls
 	saved, whole remote.FileMachine
 	blocks       *mapBlocks
 	state        []byte // of the last checkpoint
@@ -47,7 +47,7 @@ func newSavedFileAt(t *testing.T, level codec.Level, partitions int, order base.
 }
 
 func (f *savedFile) load() remote.FileMachine {
-	return block.Must(machine.NewFile(100, broker.Options{MaxBytes: 1 << 20}, f.blocks, f.level, f.state))
+	return block.Must(machine.NewFile(100, broker.Options{MaxBytes: 1 << 20}, f.blocks, codec.Latest, f.state))
 }
 
 // call decodes the result into value, which may be nil.
@@ -73,7 +73,7 @@ func (f *savedFile) checkpoint() {
 	f.t.Helper()
 	const spanBytes = 100 // for the places of new blocks, which a file reserves itself
 	f.blocks.next = map[int64]string{}
-	state := block.Must(f.saved.Save(f.level, f.blocks))
+	state := block.Must(f.saved.Save(codec.Latest, f.blocks))
 	var all, added int64
 	for offset, data := range f.blocks.next {
 		all += int64(len(data))

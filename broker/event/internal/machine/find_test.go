@@ -89,7 +89,7 @@ func TestFind_ReadsOnlyTheBlockOfItsDeadLetter(t *testing.T) {
 		}
 		return f.blocks.Get(b)
 	})
-	f.saved = block.Must(machine.NewFile(100, broker.Options{MaxBytes: 1 << 20}, reader, f.level, f.state))
+	f.saved = block.Must(machine.NewFile(100, broker.Options{MaxBytes: 1 << 20}, reader, codec.Latest, f.state))
 	assert.Equal(t, "unknown waiting", f.states(39, 41))
 	assert.Empty(t, read)
 	assert.Equal(t, "dead_letter", f.states(22, 23))
@@ -100,7 +100,7 @@ type readerFunc func(remote.Block) (string, error)
 
 func (read readerFunc) Get(b remote.Block) (string, error) { return read(b) }
 
-// EX-55. The calls of that level must leave a state that can be saved at it.
+// EX-55. The blocks of dead letters from that level have no filter.
 func TestFind_ReadsTheDeadLettersOfAnEarlierLevel(t *testing.T) {
 	f := newSavedFileAt(t, codec.Find-1, 1, base.ByPartition)
 	f.sendIDs(0, 8, ownKey)
@@ -108,6 +108,11 @@ func TestFind_ReadsTheDeadLettersOfAnEarlierLevel(t *testing.T) {
 	f.call(protocol.Call{Op: "discard", Group: "g", Deliveries: deliveries[2:3]}, nil)
 	f.call(protocol.Call{Op: "redeliver", Group: "g", Deliveries: deliveries[3:]}, nil)
 	f.checkpoint()
+	var file stored.File
+	require.NoError(t, codec.Latest.Decode(f.state, &file))
+	file.Shelved["t"].Letters["g"].Dead[0].Filter = nil
+	f.state = codec.Latest.Append(nil, &file)
+	f.saved = f.load()
 	f.level = codec.Latest
 	f.call(protocol.Call{Op: "set_id_window"}, nil)
 	assert.Equal(t, "dead_letter unknown dead_letter unknown", f.states(0, 4))
@@ -320,7 +325,7 @@ func TestFind_NeedsNoFilter(t *testing.T) {
 		}
 		return f.blocks.Get(b)
 	})
-	f.saved = block.Must(machine.NewFile(100, broker.Options{MaxBytes: 1 << 20}, reader, f.level, f.state))
+	f.saved = block.Must(machine.NewFile(100, broker.Options{MaxBytes: 1 << 20}, reader, codec.Latest, f.state))
 	assert.Equal(t, "dead_letter", f.states(0, 1))
 	var report remote.Damage
 	f.saved.DropDamaged(&report)
@@ -413,7 +418,7 @@ func TestFind_ReadsOnlyTheBacklogOfItsKey(t *testing.T) {
 			}
 			return f.blocks.Get(b)
 		})
-		f.saved = block.Must(machine.NewFile(100, broker.Options{MaxBytes: 1 << 20}, reader, f.level, f.state))
+		f.saved = block.Must(machine.NewFile(100, broker.Options{MaxBytes: 1 << 20}, reader, codec.Latest, f.state))
 		assert.Equal(t, want, f.states(id, id+1))
 		return len(read)
 	}

@@ -1,7 +1,6 @@
 package machine_test
 
 import (
-	"math/rand/v2"
 	"testing"
 	"time"
 
@@ -17,48 +16,10 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// A backup, a copy and a salvage keep the level of their file, and Save fails for a field of a higher level (FI-08).
-func TestFileMachine_SavesAtTheLevelOfItsCalls(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
-	settings := remote.Settings{Limit: 1000, Limits: broker.Limits{MaxPayload: 200}}
-	for _, level := range []codec.Level{4, 5} {
-		r := rand.New(rand.NewPCG(1, 0))
-		blocks := &mapBlocks{complete: 512}
-		load := func(state []byte) remote.FileMachine {
-			return block.Must(machine.NewFile(60, broker.Options(settings.Limits), blocks, level, state))
-		}
-		m := load(nil)
-		for step := range 900 {
-			c := drawCall(r, stateOf(m), 1, step)
-			if step%100 == 1 {
-				c = protocol.Call{Op: "retain", Topic: "t", Retention: &base.Retention{MaxBytes: 5000}}
-			}
-			now := time.UnixMilli(1e12 + int64(step)*150)
-			m.Try(remote.Entry{Session: 1, Time: now, Level: level, Call: level.Append(nil, &c)})
-			if step%30 != 0 {
-				continue
-			}
-			blocks.next = map[int64]string{}
-			state, err := m.Save(level, blocks)
-			require.NoError(t, err, "level %d, step %d", level, step)
-			blocks.blocks = blocks.next
-			m = load(state)
-
-			copied := load(state)
-			if _, err := copied.(remote.Repartitioner).Repartition(map[string]int{"t": 1}, settings); err == nil {
-				_, err := copied.Save(level, &mapBlocks{blocks: blocks.blocks, next: map[int64]string{}, complete: 512})
-				require.NoError(t, err, "the copy: level %d, step %d", level, step)
-			}
-		}
-	}
-}
-
 // newHeldRedelivery returns a file with a history whose only key has a redelivery in flight, and the offsets 2 and 3
 // held back behind it in a block. With isSecond, the redelivery has come behind offset 1, and the block is older.
-func newHeldRedelivery(t *testing.T, level codec.Level, isSecond bool) (*savedFile, []base.ConsumerRecord) {
-	f := newSavedFileAt(t, level, 1, base.ByKey)
+func newHeldRedelivery(t *testing.T, isSecond bool) (*savedFile, []base.ConsumerRecord) {
+	f := newSavedFile(t, 1, base.ByKey)
 	f.retain(time.Hour)
 	f.send(2, withKeys(1))
 	rejected := f.take()
@@ -82,16 +43,13 @@ func newHeldRedelivery(t *testing.T, level codec.Level, isSecond bool) (*savedFi
 // EX-49
 func TestHistory_KnowsTheFirstRecordBehindARedelivery(t *testing.T) {
 	for _, isSecond := range []bool{false, true} {
-		f, redelivered := newHeldRedelivery(t, codec.Latest, isSecond)
+		f, redelivered := newHeldRedelivery(t, isSecond)
 		assert.EqualValues(t, 2, stateOf(f.saved).Topics["t"].Groups["g"].Windows[0].Slots[0].State.HeldFrom)
 		f.checkpoint()
 		f.now += 2 * time.Hour.Milliseconds()
 		assert.Equal(t, []int64{2}, f.history().Oldest, "only the settled records expire")
 		f.settle(redelivered, base.Ack)
 		assert.EqualValues(t, 2, f.take()[0].Offset)
-
-		old, _ := newHeldRedelivery(t, codec.Replays-1, isSecond)
-		old.checkpoint() // it fails if HeldFrom is set
 	}
 }
 

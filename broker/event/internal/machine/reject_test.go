@@ -16,6 +16,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/machine"
 	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -105,7 +106,7 @@ func TestRejectID_CachesOnlyItsRecord(t *testing.T) {
 	assert.Less(t, len(out.ReadCache), 1000, "a record has 500 bytes")
 
 	unreadable := readerFunc(func(remote.Block) (string, error) { return "", &remote.DamageError{} })
-	other := block.Must(machine.NewFile(100, broker.Options{MaxBytes: 1 << 20}, unreadable, f.level, f.state))
+	other := block.Must(machine.NewFile(100, broker.Options{MaxBytes: 1 << 20}, unreadable, codec.Latest, f.state))
 	e.ReadCache = out.ReadCache
 	other.Replay(e)
 	assert.Equal(t, machine.CoreOf(f.saved).SnapshotFile(), machine.CoreOf(other).SnapshotFile())

@@ -22,6 +22,9 @@ const mergedBlocks = 32
 
 // WriteBlocks moves all records and dead letters of the state into blocks. It changes file, but not the queues and
 // lists of blocks that file shares with a running broker.
+//
+// Only the checkpoints of a cluster's log may have an older level than the latest, from [codec.Pages] on. Their blocks
+// must equal those of the old release, because blocks show in the results of the following entries.
 func WriteBlocks(file *stored.File, w *block.Writer, level codec.Level) {
 	state := file.Image
 	delayedReads := maxDelayedReads
@@ -41,14 +44,11 @@ func writeTopic(
 	t stored.Topic, old stored.TopicBlocks, w *block.Writer, level codec.Level, delayedReads *int,
 ) stored.TopicBlocks {
 	written := old
-	written.Records = writeLogs(t.Partitions, &old, w, level)
+	written.Records = writeLogs(t.Partitions, &old, w)
 	written.Letters = map[string]*stored.DeadLetterBlocks{}
 	groups := slices.Sorted(maps.Keys(t.Groups))
 	for i := range t.Partitions {
-		writeEntries(entriesOf(t, groups, i), written.Log(i), w, level)
-	}
-	if t.History != nil && level < codec.Replays { // a copy with other partitions may have opened records
-		t.History.Open = nil
+		writeEntries(entriesOf(t, groups, i), written.Log(i), w)
 	}
 	delayed := delayedIDs(t)
 	reader := &topicReader{topic: t, blocks: written, from: w.From}
@@ -75,10 +75,8 @@ func writeTopic(
 }
 
 // writeLogs returns the blocks of each partition, or nil if all partitions are empty.
-func writeLogs(
-	partitions []stored.Partition, old *stored.TopicBlocks, w *block.Writer, level codec.Level,
-) []block.Queue {
-	w.Describe = stored.DescribeRecords(level)
+func writeLogs(partitions []stored.Partition, old *stored.TopicBlocks, w *block.Writer) []block.Queue {
+	w.Describe = stored.DescribeRecord
 	defer func() { w.Describe = nil }()
 	var logs []block.Queue
 	for i, p := range partitions {
@@ -131,13 +129,13 @@ type recordKey struct {
 
 // writeEntries moves the records of one partition's entries into blocks. log has the new blocks of that
 // partition. Each record is written once, however many groups have it.
-func writeEntries(entries []*stored.Entry, log *block.Queue, w *block.Writer, level codec.Level) {
+func writeEntries(entries []*stored.Entry, log *block.Queue, w *block.Writer) {
 	var records []stored.Record
 	var unsaved []*stored.Entry
 	var numbers []int64            // for each unsaved entry: the index of its record
 	index := map[recordKey]int64{} // the indexes in records
 	for _, e := range entries {
-		if e.State.Letter && len(e.Backlog) > 0 && e.Shelved == nil && level >= codec.Replays {
+		if e.State.Letter && len(e.Backlog) > 0 && e.Shelved == nil {
 			e.State.HeldFrom = e.Backlog[0].Number
 		}
 		if len(e.Backlog) > 0 || e.Shelved != nil {
@@ -170,11 +168,6 @@ func writeEntries(entries []*stored.Entry, log *block.Queue, w *block.Writer, le
 	written := extend(&block.Queue{}, w, records)
 	for i, e := range unsaved {
 		relocate(e, &written, numbers[i])
-	}
-	if level < codec.IDHints {
-		for _, e := range entries {
-			e.State.Stored.ID = stored.UnknownID
-		}
 	}
 }
 

@@ -111,7 +111,7 @@ func newDeadBlocks(
 	}, func(b remote.Block, items int) {
 		blocks = append(blocks, stored.DeadLetterBlock{
 			Block: b, Count: items, Left: items, Low: slices.Min(deliveries), High: slices.Max(deliveries),
-			Filter: writeFilter(ids, w, level),
+			Filter: writeFilter(ids, w),
 		})
 		deliveries = deliveries[:0]
 		ids = ids[:0]
@@ -120,11 +120,8 @@ func newDeadBlocks(
 }
 
 // writeFilter returns a [stored.DeadLetterBlock.Filter]. It has a block of its own, so that checkpoints stay short.
-func writeFilter(ids []stored.ID, w *block.Writer, level codec.Level) *remote.Block {
-	switch {
-	case level < codec.Find:
-		return nil
-	case len(ids) == 0:
+func writeFilter(ids []stored.ID, w *block.Writer) *remote.Block {
+	if len(ids) == 0 {
 		return &remote.Block{}
 	}
 	return new(block.Must(w.To.Put(stored.NewFilter(ids))))

@@ -48,13 +48,13 @@ func writeRun(records []stored.Delayed, old []stored.Run, w *block.Writer, level
 		size += runSize
 	}
 	if len(records) > 0 {
-		runs = append(runs, newRun(records, w, level))
+		runs = append(runs, newRun(records, w))
 	}
 	return runs
 }
 
 // newRun sorts and writes records that are all relative, or all not.
-func newRun(records []stored.Delayed, w *block.Writer, level codec.Level) stored.Run {
+func newRun(records []stored.Delayed, w *block.Writer) stored.Run {
 	slices.SortFunc(records, stored.CompareDelayed)
 	run := stored.Run{Next: records[0].Time, Records: extend(&block.Queue{}, w, records), Relative: records[0].Relative}
 	for i := range records {
@@ -62,8 +62,8 @@ func newRun(records []stored.Delayed, w *block.Writer, level codec.Level) stored
 			run.AddID(records[i].Time)
 		}
 	}
-	for i := 0; level >= codec.Firsts && i < len(run.Records.Blocks); i++ {
-		run.AddFirst(records[run.Records.Blocks[i].First].Time)
+	for _, s := range run.Records.Blocks {
+		run.AddFirst(records[s.First].Time)
 	}
 	return run
 }

@@ -143,7 +143,7 @@ func (s *scanner) scanQueue(
 func (s *scanner) scanLog(int) (log block.Queue) {
 	var p stored.Partition
 	s.read(&p, codec.Fields{&p.Records: func() {
-		log = s.scanQueue(p.Base, convertRecord, stored.DescribeRecords(codec.Latest))
+		log = s.scanQueue(p.Base, convertRecord, stored.DescribeRecord)
 	}})
 	return log
 }

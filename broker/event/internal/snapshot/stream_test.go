@@ -166,7 +166,10 @@ func TestSortedDelayed_ReadsTheBlocksOfManyRunsFewTimes(t *testing.T) {
 		for k := range records {
 			records[k].Time = stored.DueTime{Due: 2 + random.Int64N(1e6), Number: int64(500*i + k)}
 		}
-		runs[i] = newRun(records, &block.Writer{To: d}, codec.Firsts-codec.Level(i%2))
+		runs[i] = newRun(records, &block.Writer{To: d})
+		if i%2 == 1 {
+			runs[i].Firsts = nil // as in a run of level 5
+		}
 		for _, k := range random.Perm(500)[:50] {
 			runs[i].Remove(d, int64(k))
 		}

@@ -27,7 +27,7 @@ func (s *Streamed) Places() (places int) {
 func (s *Streamed) Upload(level codec.Level, blockSize int64, put func([]byte) error) (_ []byte, err error) {
 	defer remote.CatchBlockError(&err)
 	w := &block.Writer{From: s.BlockReader, To: &uploader{from: s.BlockReader, blockSize: blockSize, put: put}}
-	w.Describe = stored.DescribeRecords(level)
+	w.Describe = stored.DescribeRecord
 	for _, r := range readersOf(s.File, s.BlockReader) {
 		logs := make([]block.Queue, len(r.topic.Partitions))
 		for i := range logs {

@@ -7,7 +7,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
-	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -111,20 +110,13 @@ func RecordIn(item []byte) Record {
 	return decodeRecord(unsafe.String(unsafe.SliceData(item), len(item)))
 }
 
-// DescribeRecords returns [block.Writer.Describe] for a log. It sets only the fields that the level has, because a
-// backup, a copy or a salvage keeps the level of its file.
-func DescribeRecords(level codec.Level) func(*block.Span, []byte) {
-	if level < codec.Histories {
-		return nil
-	}
-	return func(s *block.Span, item []byte) {
-		r := RecordIn(item)
-		isFirst := s.Bound == 0
-		isTimed := r.Attributes != 0 && level >= codec.Replays
-		s.Timed = (isFirst || s.Timed) && isTimed
-		s.Bound = max(s.Bound, r.Arrival()+1)
-		s.Uncounted += r.dueLength()
-	}
+// DescribeRecord is [block.Writer.Describe] for a log.
+func DescribeRecord(s *block.Span, item []byte) {
+	r := RecordIn(item)
+	isFirst := s.Bound == 0
+	s.Timed = (isFirst || s.Timed) && r.Attributes != 0
+	s.Bound = max(s.Bound, r.Arrival()+1)
+	s.Uncounted += r.dueLength()
 }
 
 func decodeRecord(item string) Record {
