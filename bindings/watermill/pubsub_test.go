@@ -164,20 +164,22 @@ func TestClose_WaitsForDeliveredMessages(t *testing.T) {
 }
 
 func TestClose_GivesBackAnUnreadMessageAtOnce(t *testing.T) {
-	// The worker races against the stop of its service. With one thread, the winner keeps running.
-	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
-	logged := captureLog(t)
-	for range 20 {
-		inShop(t, func(s shop) {
-			s.publish("a1")
-			synctest.Wait()
+	inShop(t, func(s shop) {
+		s.publish("a1")
+		for range 5 { // more often than a record can return without an attempt
+			time.Sleep(time.Second)
 			began := time.Now()
 			require.NoError(s, s.subscriber.Close())
 			assert.Zero(s, time.Since(began))
-			assert.Equal(s, []string{"a1"}, s.unsettled())
-		})
-	}
-	assert.Empty(t, logged("keeps coming back"), "the worker must not take the message again")
+			s.subscriber = newSubscriber(s.T, s.broker, ebwatermill.SubscriberConfig{Group: "billing"})
+			_, err := s.subscriber.Subscribe(context.Background(), "orders")
+			require.NoError(s, err)
+		}
+		assert.Equal(s, []string{"a1"}, s.unsettled())
+		status, err := s.broker.Inspect("orders")
+		require.NoError(s, err)
+		assert.Zero(s, status.Groups[0].Failed)
+	})
 }
 
 func TestBrokerClose_WaitsOnlyForDeliveredMessages(t *testing.T) {

@@ -156,7 +156,9 @@ func (s *subscription) deliver(held context.Context, r *event.HeldRecord) error 
 	defer cancel()
 	m := s.read(r)
 	m.SetContext(context.WithValue(ctx, deliveryKey{}, &delivery{subscription: s.ctx, ctx: ctx, acked: m.Acked()}))
+	delay := time.Millisecond // keeps a message that the subscriber has not read from using up a return
 	if s.send(held, m) {
+		delay = 0
 		select {
 		case <-m.Acked():
 			return nil
@@ -171,7 +173,7 @@ func (s *subscription) deliver(held context.Context, r *event.HeldRecord) error 
 		<-s.serving
 		s.service.Stop(s.ctx) // does not wait in a handler
 	}
-	r.Release(0) // has no effect after a retry
+	r.Release(delay) // has no effect after a retry
 	return nil
 }
 

@@ -31,7 +31,7 @@ const (
 	Damaged        Kind = "damaged"          // a damaged block holds up a group
 	DiskFull       Kind = "disk_full"        // the disk of a file or cluster may refuse a record
 	Suspects       Kind = "suspects"         // records wait because some may have crashed a process
-	Stuck          Kind = "stuck"            // a record is 10 seconds in flight, or ends its workers
+	Stuck          Kind = "stuck"            // a record is 10 seconds in flight
 	WindowFull     Kind = "window_full"      // failing or stuck records hold up the records of other keys
 	Failing        Kind = "failing"          // a record has failed twice, or its back-off lasts 5 more seconds
 	NoMembers      Kind = "no_members"       // records wait or are overdue, and the group has no members

@@ -67,33 +67,35 @@ func (w *world) serveUntilKilled(order event.Order, maxAttempts int, idle chan e
 }
 
 // CL-12.
-func TestLoss_AfterAHandlersStopCostsOnlyItsOwnServiceAnAttempt(t *testing.T) {
+func TestLoss_DuringSerialStopsCostsNoAttempt(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		serviceLog(t)
+		topics := []string{"t", "u"}
 		b, c := w.connect(Options{})
 		must(b.Create("u", 1))
-		var services []*event.Service
-		for _, topic := range []string{"t", "u"} {
-			s := must(b.Serve(topic, "g", func(ctx context.Context, r *event.HeldRecord) error {
-				if r.Topic == "u" {
-					services[0].Stop(ctx)
-					services[1].Stop(ctx)
-				}
-				<-t.Context().Done()
-				return nil
-			}, event.ServeOptions{}))
-			t.Cleanup(func() { s.Stop(t.Context()) })
-			services = append(services, s)
+		for _, topic := range topics {
+			must(b.Publish(topic, 0, "long"))
 		}
-		for _, topic := range []string{"t", "u"} {
-			must(b.Publish(topic, 0, "a"))
+		for _, failures := range []int{0, 0, 0, 1} {
+			var services []*event.Service
+			for _, topic := range topics {
+				s := must(b.Serve(topic, "g", func(context.Context, *event.HeldRecord) error {
+					<-t.Context().Done()
+					return nil
+				}, event.ServeOptions{}))
+				t.Cleanup(func() { s.Stop(t.Context()) })
+				services = append(services, s)
+			}
 			time.Sleep(time.Second)
-		}
-		lose(c)
+			go services[0].Stop(t.Context()) // it waits for its handler, so the second service is not told
+			time.Sleep(time.Second)
+			lose(c)
 
-		b, _ = w.connect(Options{})
-		assert.Zero(t, must(b.Describe("t")).Groups[0].Partitions[0].Attempts)
-		assert.Equal(t, 1, must(b.Describe("u")).Groups[0].Partitions[0].Attempts)
+			b, c = w.connect(Options{})
+			for _, topic := range topics {
+				assert.Equal(t, failures, must(b.Describe(topic)).Groups[0].Partitions[0].Attempts, topic)
+			}
+		}
 	})
 }
 

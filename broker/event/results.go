@@ -157,7 +157,7 @@ const (
 	ProblemDiskFull ProblemKind = base.ProblemDiskFull
 	// ProblemSuspects is "suspects": records wait because some may have crashed a process.
 	ProblemSuspects ProblemKind = base.ProblemSuspects
-	// ProblemStuck is "stuck": a record is 10 seconds in flight, or ends its workers.
+	// ProblemStuck is "stuck": a record is 10 seconds in flight.
 	ProblemStuck ProblemKind = base.ProblemStuck
 	// ProblemWindowFull is "window_full": failing or stuck records hold up other keys.
 	ProblemWindowFull ProblemKind = base.ProblemWindowFull

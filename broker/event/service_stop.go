@@ -9,7 +9,7 @@ import (
 // Stop makes the service take no more records, waits until the running handlers and callbacks have
 // finished, and leaves the group. The records that wait remain in the group; see [Service.Drain]. It
 // returns nil if all handlers finished before ctx ended. Otherwise it cancels their contexts and returns
-// their records. Other members get the unsettled records, and no attempt counts. To skip the
+// their records. The unsettled records return as by [HeldRecord.Release] without a rest. To skip the
 // wait, pass a context that has ended.
 //
 // If a cluster does not answer, Stop waits for it until ctx ends or the calls time out. With a

@@ -32,6 +32,11 @@ from eventbroker import EventBroker, arun, run
 started = threading.Event()
 
 def work(job):
+    if job.payload == "healthy":
+        os.write(2, b"handled\\n")
+        return
+    if job.payload == "exit":
+        sys.exit(3)
     if job.payload == "poison":
         if sys.argv[2] == "run":
             started.wait()
@@ -51,6 +56,16 @@ with EventBroker.at(sys.argv[1], lease=3) as b:
         service = b.serve("jobs", "g", work, workers={JOBS})
         started.set()
         run(service)
+    elif sys.argv[2] == "loop":
+        with b.consume("jobs", "g") as jobs:
+            for job in jobs:
+                work(job)
+    elif sys.argv[2] == "one worker":
+        run(b.serve("jobs", "g", work))
+    elif sys.argv[2] == "serial stops":
+        first = b.serve("jobs", "g", work)
+        with b.serve("jobs", "h", work):
+            run(first)  # the second service would stop only afterwards
     elif sys.argv[2] == "with a stopper":
         service = b.serve("jobs", "g", work, workers={JOBS})
         b.serve("stops", "g", stop_jobs)
@@ -132,15 +147,56 @@ def test_deployments_cost_no_attempt(home: str, rounds: int, tmp_path: Path) -> 
         for i in range(rounds):
             if kills == 0:
                 broker.send_many("jobs", ["long"] * JOBS)
-            is_killed = i < 4 or (i < rounds - 1 and chance.random() < 0.5)
+            is_killed = i < 3 or (i < rounds - 1 and kills < 3 and chance.random() < 0.5)
             with started(address, tmp_path, chance.choice(["run", "arun"])) as worker:
                 deploy(worker, chance.choice(STOPS), is_killed)
             assert worker.count(f" home={address} workers={JOBS} lag={JOBS}\n") == 1
-            assert worker.count("was stopping, so no attempt counts") == JOBS * (0 < kills < 3)
-            assert worker.count("keeps coming back without an attempt") == JOBS * (kills >= 3)
+            assert worker.count("was stopping, so no attempt counts") == JOBS * (kills > 0)
             kills = kills + 1 if is_killed else 0
         [group] = broker.inspect("jobs").groups
         assert (group.failed, group.dead_letters, group.lag) == (0, 0, 0)
+
+
+def kill_during_stop(worker: Worker, handlers: int) -> None:
+    worker.await_lines("began attempt 1", handlers)
+    worker.await_lines("serving: topic=jobs group=g ")
+    worker.terminate()
+    worker.await_lines("run waits for a handler: topic=jobs group=g ")
+    worker.kill()
+
+
+@pytest.mark.parametrize("home", ["file", pytest.param("cluster", marks=pytest.mark.slow)])
+@pytest.mark.parametrize(("form", "first"), [("loop", "exit"), ("one worker", "hang")])
+def test_a_record_that_ends_each_worker_stops_no_other_key(
+    home: str, form: str, first: str, tmp_path: Path
+) -> None:
+    with new_home(home, tmp_path) as address, EventBroker.at(address) as broker:
+        broker.create("jobs", groups=["g"])
+        for key, payload in enumerate([first] + ["healthy"] * 20):
+            broker.send("jobs", payload, key=str(key))
+        for _ in range(4):
+            with started(address, tmp_path, form) as worker:
+                if first == "hang":
+                    kill_during_stop(worker, 1)
+                assert worker.wait(HANG) == (3 if first == "exit" else -signal.SIGKILL)
+            assert worker.count("handled\n") == 0
+            eventually(lambda: not broker.inspect("jobs").groups[0].members)
+        with started(address, tmp_path, form) as worker:
+            worker.await_lines("handled\n", 20)
+        [failed] = [p for p in broker.pending("jobs", "g") if p.record.offset == 0]
+        assert failed.reason.startswith("its worker has ended, and ")
+
+
+@pytest.mark.parametrize("home", ["file", pytest.param("cluster", marks=pytest.mark.slow)])
+def test_serial_stops_cost_no_attempt(home: str, tmp_path: Path) -> None:
+    with new_home(home, tmp_path) as address, EventBroker.at(address) as broker:
+        broker.create("jobs", groups=["g", "h"])
+        broker.send("jobs", "long")
+        for _ in range(3):
+            with started(address, tmp_path, "serial stops") as worker:
+                kill_during_stop(worker, 2)
+            eventually(lambda: not any(g.members for g in broker.inspect("jobs").groups))
+        assert [group.failed for group in broker.inspect("jobs").groups] == [0, 0]
 
 
 def test_a_stop_from_an_async_handler_of_another_service_excuses_a_kill(tmp_path: Path) -> None:

@@ -137,7 +137,7 @@ func (w *lastWork) runnable(s *Service, horizon time.Duration) (records []Record
 	}), ends
 }
 
-// owes reports whether the record is owed. A release counts no attempt, so it also notes the delivery, to find a
+// owes reports whether the record is owed. A delayed release is no attempt, so it also notes the delivery, to find a
 // handler that releases its record for ever. The caller holds the lock.
 func (w *lastWork) owes(s *Service, r *Record) bool {
 	at := groupOffset{s.group.Topic, s.group.Name, r.Partition, r.Offset}

@@ -211,13 +211,15 @@ func (s *Service) FailWorker(number int64, err error) (entry *notice.Entry) {
 		if crash := (&Crash{err}); s.state.life.fail(crash) {
 			entry = s.group.describeEnd(crash)
 		}
-		s.dropBatch(number) // leaving gives it back
+		s.state.holdings.beginCall() // so that the service does not end before the entry of the return
 		if number == CallbackThread {
 			s.state.endCallback()
 			s.state.callbacks.done = true
 		}
 	})
-	s.Stop()
+	defer s.state.locked(s.state.endCall)
+	s.Stop() // first, so that no other worker takes the record
+	s.state.notify(s.Finish(number, Release, ""))
 	return entry
 }
 

@@ -94,8 +94,7 @@ type Member interface {
 	// Interruptions returns a number that has risen when a call returns that may have revoked a delivery, changed the
 	// members of a group, or paused it. On a cluster, only the calls of this connection count. It makes no call.
 	Interruptions() uint64
-	// SetStopping makes the loss of the process cost the member's records no attempt. In an outage, the connection
-	// repeats the call.
+	// SetStopping makes the loss of the process no crash (CL-12). In an outage, the connection repeats the call.
 	SetStopping(ctx context.Context) error
 	// Contact returns when a cluster last answered, and an error if its last request has failed. It makes no call.
 	Contact() (answered time.Time, err error)

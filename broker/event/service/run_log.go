@@ -27,7 +27,7 @@ func (s *Service) logStart() {
 }
 
 // logAwaited waits until the service stops, and names its running handlers. It first waits briefly until the group
-// knows of the stop, so that a kill after these lines costs no attempt.
+// knows of the stop, so that a kill after these lines is no crash.
 func (s *Service) logAwaited(ctx context.Context, started <-chan struct{}) {
 	if !s.state.await(ctx, s.state.isStopping) {
 		return

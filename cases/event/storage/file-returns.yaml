@@ -1,42 +1,39 @@
 # yaml-language-server: $schema=../../case.schema.json
-# A record that keeps ending its worker.
+# Connections that end while they have a record.
 system: event
 cases:
-  - id: file-names-a-record-that-three-connections-have-given-back
-    spec: [CL-18, EX-56, EX-54]
-    why: two connections are not enough, the record stays first, and reject needs no delivery
+  - id: file-counts-the-returns-of-closed-connections
+    spec: [CL-18, SV-39]
+    why: the file keeps the count, and the next service logs the dead letter
+    needs: [worker_log]
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
       - {call: [publish_many, t, [[0, bad], [0, good]]], returns: [0, 1]}
-      - {call: [consume, l1, t, g, [{ret: break}]], returns: null}
-      - {call: [reopen, first], returns: null}
-      - {call: [consume, l2, t, g, [{ret: break}]], returns: null}
-      - {call: [reopen, first], returns: null}
-      - {call: [pending, t, g, 9], returns: []}
-      - {call: [consume, l3, t, g, [{ret: break}]], returns: null}
-      - {call: [reopen, first], returns: null}
-      - call: [problems]
-        returns:
-          - {kind: stuck, topic: t, group: g, text: {set: true}, advice: {set: true}, records: 1, reason: "", record: {record: {topic: t, partition: 0, offset: 0, payload: bad, attempt: 1, delivery: 0}, member: "", since: 0, rests_until: 0}}
-          - {kind: no_members, topic: t, group: g, text: {set: true}, advice: {set: true}, records: 2, reason: "", record: null}
-      - {call: [consume, l4, t, g, [{ret: break}]], returns: null}
-      - {call: [handled, l4], returns: [[0, 0, bad, 1]]}
-      - {call: [log, 1], returns: ["record keeps coming back without an attempt offset=0"]}
-      - {call: [reject, t, g, 0, 0], returns: true}
-      - {call: [consume, l5, t, g, [], {timeout: 1}], returns: null}
-      - {call: [handled, l5], returns: [[0, 1, good, 1]]}
+      - for: i
+        from: 1
+        to: 4
+        each:
+          - {call: [join_with, t, g, m, {max_attempts: 1}], returns: [0]}
+          - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: bad, attempt: 1, delivery: $(i)}]}}
+          - {call: [reopen, first], returns: null}
+      - {call: [causes, t, g], returns: [[0, 0, "its worker has ended, and the record has used up its three free returns", m]]}
+      - {call: [serve, s, t, g, []], returns: null}
+      - {call: [log, 1], returns: ["new dead letter offset=0"]}
+      - {call: [drain, s, null], returns: null}
+      - {call: [handled, s], returns: [[0, 1, good, 1]]}
 
-  - id: file-does-not-name-a-record-that-its-handlers-release
-    spec: [CL-18]
-    why: these workers outlive the record
+  - id: file-counts-no-return-in-a-backup
+    spec: [CL-18, FI-09]
+    why: the record has no free return left, but its handler runs on
     new: [9]
     steps:
       - {call: [create, t, 1], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
-      - {call: [consume, l1, t, g, [{do: [[settle, release, 0]], ret: break}]], returns: null}
-      - {call: [reopen, first], returns: null}
-      - {call: [consume, l2, t, g, [{do: [[settle, release, 0]], ret: break}]], returns: null}
-      - {call: [reopen, first], returns: null}
-      - {call: [consume, l3, t, g, [{do: [[settle, release, 0]], ret: break}]], returns: null}
-      - {call: [pending, t, g, 9], returns: []}
+      - call: [serve, s, t, g, [{times: 3, do: [[settle, release, 0]]}, {do: [[gate, x]]}], {max_attempts: 1}]
+        returns: null
+      - {call: [reached, x, 1], returns: null}
+      - {call: [backup, copy], returns: null}
+      - {call: [open, x], returns: null}
+      - {call: [reopen, copy], returns: null}
+      - {call: [progress, t, g], returns: {members: 0, partitions: [[0, 0, 0]]}}

@@ -75,8 +75,7 @@ const Unhandled = "records were not handled"
 // expects one of them, so that cases without the feature stay valid.
 var WorkerEntries = []string{
 	"serving", "run waits for a handler", "created a group beside others", "new dead letter", "lines were left out",
-	"record comes again after a lost process", "record keeps coming back without an attempt",
-	"a record is settled too late",
+	"record comes again after a lost process", "a record is settled too late",
 }
 
 // HandlerFailed is the message of the log entry that needs [PubSubLog] in the system pubsub. There, the kit compares it

@@ -23,7 +23,7 @@ struct Problem : private detail::Extensible {
     /// - "damaged": a damaged block holds up a group
     /// - "disk_full": the disk of a file or cluster may refuse a record
     /// - "suspects": records wait because some may have crashed a process
-    /// - "stuck": a record is 10 seconds in flight, or ends its workers
+    /// - "stuck": a record is 10 seconds in flight
     /// - "window_full": failing or stuck records hold up other keys
     /// - "failing": a record has failed twice, or waits 5 more seconds
     /// - "no_members": records wait or are overdue, and the group has no members

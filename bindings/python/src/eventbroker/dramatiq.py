@@ -147,7 +147,7 @@ class Broker(dramatiq.Broker):
                     consumer.close()
         is_start = signal == "process_message" and isinstance(args[0], _Delivery)
         if is_start and args[0].record.revoked:
-            args[0].settle(HeldRecord.release)
+            args[0].give_back()
             raise dramatiq.middleware.SkipMessage
         super().emit_before(signal, *args, **kwargs)
 
@@ -335,6 +335,10 @@ class _Delivery(dramatiq.MessageProxy):
             method(self.record, *arguments)
             finish()
 
+    def give_back(self) -> None:
+        """Release a record that no actor has got. The delay keeps that from using up a return."""
+        self.settle(HeldRecord.release, 0.001)
+
 
 class _Consumer(dramatiq.Consumer):
     """Takes records on a thread of its own, because a loop cannot go on after a timeout.
@@ -394,11 +398,11 @@ class _Consumer(dramatiq.Consumer):
 
     def requeue(self, messages: Iterable[dramatiq.MessageProxy]) -> None:
         for message in messages:
-            message.settle(HeldRecord.release)
+            message.give_back()
 
     def close(self) -> None:
         self._is_closed = True
         self._records.stop()
         with suppress(Empty):
             while True:
-                self._taken.get_nowait().settle(HeldRecord.release)
+                self._taken.get_nowait().give_back()

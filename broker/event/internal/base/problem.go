@@ -23,7 +23,7 @@ const (
 	ProblemDamaged        ProblemKind = "damaged"          // a damaged block holds up a group
 	ProblemDiskFull       ProblemKind = "disk_full"        // the disk of a file or cluster may refuse a record
 	ProblemSuspects       ProblemKind = "suspects"         // records wait because some may have crashed a process
-	ProblemStuck          ProblemKind = "stuck"            // a record is 10 seconds in flight, or ends its workers
+	ProblemStuck          ProblemKind = "stuck"            // a record is 10 seconds in flight
 	ProblemWindowFull     ProblemKind = "window_full"      // failing or stuck records hold up other keys
 	ProblemFailing        ProblemKind = "failing"          // a record has failed twice, or waits 5 more seconds
 	ProblemNoMembers      ProblemKind = "no_members"       // records wait or are overdue, and the group has no members

@@ -39,7 +39,7 @@ type MemberState struct {
 	BookedUntil int64           // until then, its process keeps itself free for a prime suspect (CL-10)
 	Overdue     []base.Position // the records whose overdue handlers it still runs (CL-11)
 	Rejected    []int64         // its last deliveries that an operator has rejected (SV-28)
-	Stopping    bool            // the loss of its process costs its records no attempt (CL-12)
+	Stopping    bool            // the loss of its process is no crash (CL-12)
 	Logging     int32           // how many of the first dead letters of [Group.Unlogged] it has taken
 }
 

@@ -36,7 +36,7 @@ class AsyncService(TaskService[Payload]):
     Pass it to eventbroker.arun, start it with `async with`, or await it. It runs until you stop
     it, or close the broker. The end of the `async with` calls aclose, or stop if an exception
     leaves the block. If that block is cancelled, so are the handlers; their records are released,
-    and no failed attempt counts.
+    as by HeldRecord.release().
 
     >>> import asyncio
     >>> from eventbroker import EventBroker
@@ -65,7 +65,7 @@ class AsyncService(TaskService[Payload]):
 
         Returns:
             The records whose handlers did not finish in time. These handlers are cancelled. Other
-            members of the group get the records again, and no failed attempt counts.
+            members of the group get the records again, as after HeldRecord.release().
 
         Raises:
             ValueError: timeout is out of range.

@@ -202,7 +202,11 @@ class HeldRecord(Held, Generic[Payload]):
         return self._settle("reject", 0, reason)
 
     def release(self, rest: Duration = 0) -> bool:
-        """Release the record: no attempt counts, and it comes again after the time `rest`."""
+        """Release the record: no attempt counts, and it comes again after the time `rest`.
+
+        Without a `rest`, that is a return, like the `break` of a loop. A record's fourth and later
+        returns are failed attempts, with the longest back-off.
+        """
         return self._settle("release", rest)
 
     aack = awaitable(ack)

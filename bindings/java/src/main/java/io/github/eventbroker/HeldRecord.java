@@ -83,12 +83,15 @@ public final class HeldRecord implements Bytes.Payload {
         return settle(Abi.EVENT_REJECT, 0, Check.reason(reason));
     }
 
-    /** Releases the record without counting an attempt. */
+    /**
+     * Returns the record to its group. A record's first three returns count no attempt. Each further one is a failed
+     * attempt, with the longest back-off.
+     */
     public boolean release() {
         return release(Duration.ZERO);
     }
 
-    /** Releases the record without counting an attempt. It comes again after the time {@code rest}. */
+    /** Releases the record without counting an attempt. It comes again after {@code rest}; zero is a return. */
     public boolean release(Duration rest) {
         return settle(Abi.EVENT_RELEASE, Check.millis("rest", rest), null);
     }

@@ -14,7 +14,7 @@ public sealed interface Problem permits Results.Problem {
      * <li>{@code "damaged"}: a damaged block holds up a group
      * <li>{@code "disk_full"}: the disk of a file or cluster may refuse a record
      * <li>{@code "suspects"}: records wait because some may have crashed a process
-     * <li>{@code "stuck"}: a record is 10 seconds in flight, or ends its workers
+     * <li>{@code "stuck"}: a record is 10 seconds in flight
      * <li>{@code "window_full"}: failing or stuck records hold up other keys
      * <li>{@code "failing"}: a record has failed twice, or waits 5 more seconds
      * <li>{@code "no_members"}: records wait or are overdue, and the group has no members
