@@ -63,7 +63,7 @@ func drawKinds(r *rand.Rand, seed uint64, canCrash bool) []troubleKind {
 		kinds = []troubleKind{burst, deployments, jam, pick(r, burst, pause, kills, killers)}
 	case digit == 8:
 		kinds = []troubleKind{burst, deployments, jam, pick(r, burst, pause)}
-	case digit == 9 && canCrash:
+	case digit == 9:
 		kinds = append(kinds, pick(r, quitterKinds...))
 	case digit == 0 && canCrash:
 		kinds = []troubleKind{burst, crowd, pick(r, burst, fastFailures, kills, killers, deployments)}

@@ -15,7 +15,8 @@ const (
 	stopSlack    = time.Second
 	roomGrace    = time.Second
 	roomSlack    = 100 * time.Millisecond
-	maxReturns   = 3
+	freeReturns  = 3
+	maxBackoff   = time.Minute // jitter takes up to half of it
 )
 
 // A judge compares a ledger with the promise in the package's comment.
@@ -25,7 +26,7 @@ type judge struct {
 
 	longestFailure time.Duration           // A
 	longestHandler time.Duration           // H
-	suspects       int                     // records of at least two crashes
+	suspects       int                     // records of at least two crashes, or five returns
 	worked         map[*task]time.Duration // the time that is a record's own work, and so no wait
 	blamed         map[*task]int           // the crashes for which a record accounts
 	caused         map[*task]int           // the blamed crashes that the record itself has caused
@@ -59,9 +60,7 @@ func judgeRun(l *ledger) verdict {
 	}
 	j.checkStops()
 	j.checkAttempts()
-	for _, example := range l.unnamed {
-		j.verdict.addFault(quitterHides, "%s", example)
-	}
+	j.checkQuitters()
 	for _, example := range l.excesses {
 		j.verdict.addFault(limitBreaks, "%s", example)
 	}
@@ -81,7 +80,7 @@ func (j *judge) measure() {
 		}
 	}
 	for _, k := range j.tasks {
-		if len(k.losses) >= 2 {
+		if len(k.losses) >= 2 || k.isIsolatedByReturns() {
 			j.suspects++
 		}
 	}
@@ -111,8 +110,13 @@ func (j *judge) delay(k *task, from, to time.Duration) (sum time.Duration) {
 		}
 	}
 	sum = max(sum-(from-worn)/wearOff, 0)
-	if len(k.losses) >= 2 {
-		singly := time.Duration(j.suspects-1) * j.longestHandler
+	if k.behavior == healthy {
+		sum += time.Duration(k.failedReturns(to)) * maxBackoff
+	}
+	singly := time.Duration(j.suspects-1) * j.longestHandler
+	if k.isIsolatedByReturns() {
+		sum += singly
+	} else if len(k.losses) >= 2 {
 		together := 2 * singly / time.Duration(j.workersFor(k.stage))
 		sum += min(singly, min(max(k.cleared()-from, 0), singly)+together)
 	}
@@ -231,7 +235,7 @@ func (j *judge) checkAttempts() {
 	wasLate := map[*task]bool{} // the broker may then count attempts that no handler sees
 	for _, a := range j.attempts {
 		for i, k := range a.tasks {
-			bound := 1 + failures[k] + k.lossesAt(a.began, j.takenAfter(a))
+			bound := 1 + failures[k] + k.lossesAt(a.began, j.takenAfter(a)) + k.failedReturns(a.began)
 			if k.behavior == healthy && !wasLate[k] && a.numbers[i] > bound {
 				j.verdict.addFault(attemptIsLost, "%v has attempt %d at %v; the bound is %d",
 					k, a.numbers[i], rounded(a.began), bound)
@@ -241,6 +245,29 @@ func (j *judge) checkAttempts() {
 			}
 			if j.timeout != 0 && a.ended-a.began >= j.timeout {
 				wasLate[k] = true
+			}
+		}
+	}
+}
+
+// checkQuitters has the first half of the eighth sentence; checkRetries has the second.
+func (j *judge) checkQuitters() {
+	if j.has(repairs) { // RetryNow ends the back-off
+		return
+	}
+	returns := map[*task]int{}
+	backoffEnd := map[*task]time.Duration{}
+	for _, a := range j.attempts {
+		hasTimedOut := j.timeout != 0 && a.ended-a.began >= j.timeout
+		for _, k := range a.tasks {
+			if a.began < backoffEnd[k] {
+				j.verdict.addFault(quitterGoesOn, "%v is back at %v, after %d returns", k, rounded(a.began), returns[k])
+			}
+			if !k.behavior.quits() || !a.isReturn || hasTimedOut {
+				continue
+			}
+			if returns[k]++; returns[k] > freeReturns {
+				backoffEnd[k] = a.ended + maxBackoff/2 - time.Second
 			}
 		}
 	}

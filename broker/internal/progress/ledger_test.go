@@ -27,8 +27,6 @@ type ledger struct {
 	ends     []string // of services and loops
 	crashes  []*crash
 	stops    map[*process]span // of deployments
-	log      []string          // only if the plan has quitters
-	unnamed  []string          // the quitters that the operator has not found
 	excesses []string          // the topics that have exceeded their limits
 }
 
@@ -108,7 +106,6 @@ func (l *ledger) beginAttempt(p *process, stage stage, records []*event.HeldReco
 		k.position = event.Position{Partition: r.Partition, Offset: r.Offset}
 		k.due = min(k.due, l.now())
 		k.handled = never // a crash may have lost its acknowledgement
-		k.returns.begin(r.Attempt, len(l.crashes))
 		a.tasks = append(a.tasks, k)
 		a.numbers = append(a.numbers, r.Attempt)
 		a.takes = max(a.takes, k.takes)
@@ -144,12 +141,7 @@ func (l *ledger) giveBack(a *attempt) {
 func (l *ledger) addCrash(p *process, killer *task, held [maxStages][]string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	lost := map[*task]bool{}
-	for stage, payloads := range held {
-		for _, payload := range payloads {
-			lost[l.tasksOf(payload)[stage]] = true
-		}
-	}
+	lost := l.tasksIn(held)
 	e := delayingEvent{at: l.now(), standstill: max(l.restart, l.detection)}
 	for _, a := range l.endProcess(p) {
 		for _, k := range a.tasks {
@@ -167,17 +159,46 @@ func (l *ledger) addCrash(p *process, killer *task, held [maxStages][]string) {
 	l.trace("%p crashes with %d records; the killer is %v", p, len(lost), killer)
 }
 
-// addExit records the end of a process that has closed its connection, or was stopping.
-func (l *ledger) addExit(p *process) {
+// addExit records the end of a process that has closed its connection, or was stopping. held is as in addCrash.
+func (l *ledger) addExit(p *process, held [maxStages][]string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	waiting := l.tasksIn(held) // the records that the process has taken for a later handler
 	attempts := l.endProcess(p)
+	e := delayingEvent{at: l.now()}
 	for _, a := range attempts {
+		a.isReturn = true
+		e.work += l.attemptTime(a.ended-a.began) / time.Duration(l.workersFor(a.stage))
 		for _, k := range a.tasks {
-			k.returns.add(p)
+			k.returns = append(k.returns, l.now())
+			if !a.leavesLoop { // otherwise another loop of the process may have taken the record again
+				delete(waiting, k)
+			}
 		}
 	}
+	for k := range waiting {
+		k.returns = append(k.returns, l.now())
+	}
+	l.events = append(l.events, e)
 	l.trace("%p exits with %d handlers", p, len(attempts))
+}
+
+// addBreak notes that the attempt leaves its loop, so that its records return just before the exit.
+func (l *ledger) addBreak(a *attempt) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	a.leavesLoop = true
+}
+
+// tasksIn returns the tasks with these payloads. It needs the lock.
+func (l *ledger) tasksIn(held [maxStages][]string) map[*task]bool {
+	tasks := map[*task]bool{}
+	for stage, payloads := range held {
+		for _, payload := range payloads {
+			tasks[l.tasksOf(payload)[stage]] = true
+		}
+	}
+	return tasks
 }
 
 // endProcess ends the stop and the running attempts of the process, and returns these attempts. It needs the lock.

@@ -29,7 +29,7 @@ func TestLoops_TellAStopFromACrash(t *testing.T) {
 				b, stop := startLoop(t, h, attempts)
 				_, err := b.Send(t.Context(), "t", "long", event.SendOptions{Key: "ann", ID: "j-1"})
 				require.NoError(t, err)
-				for i, want := range []int{1, 1, 1, 1, 1, 2, 3} {
+				for i, want := range []int{1, 1, 1, 1, 2, 3, 4} {
 					assert.Equal(t, want, <-attempts)
 					next, stopNext := startLoop(t, h, attempts)
 					if i < 4 {
@@ -43,8 +43,8 @@ func TestLoops_TellAStopFromACrash(t *testing.T) {
 				synctest.Wait()
 				assert.Empty(t, attempts)
 			})
-			assert.Equal(t, 2, strings.Count(log.String(), `key=ann id=j-1 detail="the process was stopping`))
-			assert.Equal(t, 2, strings.Count(log.String(), `key=ann id=j-1 detail="three connections in a row`))
+			assert.Equal(t, 3, strings.Count(log.String(), `key=ann id=j-1 detail="the process was stopping, so`))
+			assert.Equal(t, 1, strings.Count(log.String(), `has used up its three free returns`))
 			assert.Equal(t, 2, strings.Count(log.String(), `key=ann id=j-1 detail="the process had only`))
 			assert.Equal(t, 1, strings.Count(log.String(), `key=ann id=j-1 reason="the process was lost"`))
 		})

@@ -36,6 +36,7 @@ type process struct {
 	killing    sync.WaitGroup             // counts a crash until it has cut the connection
 	closed     chan struct{}              // closed after the broker
 	names      sync.Map                   // has the name of each member as a key
+	services   sync.Map                   // has each *event.Service as a key
 	deployment atomic.Pointer[deployment] // that replaces the process, or nil
 }
 
@@ -60,6 +61,11 @@ func (s *simulation) supervise(stages ...stage) {
 				_ = private.CloseNow(b) // it waits for no handler; a file reports a simulated kill
 			}
 			p.stop()
+			if !s.canCrash {
+				for service := range p.services.Range {
+					service.(*event.Service).Stop(p.life) // gives up on the handlers
+				}
+			}
 			close(p.closed)
 		})
 		if d := p.deployment.Load(); d != nil {
@@ -80,7 +86,7 @@ func (p *process) crash(killer *task) {
 		return
 	}
 	if p.serving.Err() != nil {
-		p.ledger.addExit(p)
+		p.ledger.addExit(p, p.held())
 	} else {
 		p.ledger.addCrash(p, killer, p.held())
 	}
@@ -93,7 +99,7 @@ func (p *process) crash(killer *task) {
 // exit closes the connection, even if handlers run.
 func (p *process) exit() {
 	if p.beginEnd() {
-		p.ledger.addExit(p)
+		p.ledger.addExit(p, p.held())
 		p.die()
 	}
 }
@@ -179,6 +185,7 @@ func (p *process) serve(stage stage, name string) error {
 	if err != nil {
 		return err
 	}
+	p.services.Store(service, nil)
 	for service.Running() {
 		if !sleep(p.serving, time.Minute) {
 			return event.Run(p.serving, service) // not earlier, because it hides a failure while handlers hang
@@ -216,7 +223,7 @@ func (p *process) loopOverBatches(stage stage, name string) error {
 // other languages, which gives the records back.
 func (p *process) failsInLoop(stage stage, records ...*event.HeldRecord) bool {
 	err := p.handle(p.life, stage, records...)
-	if errors.Is(err, errLeaves) {
+	if errors.Is(err, errLeaves) || p.life.Err() != nil {
 		runtime.Goexit()
 	}
 	return err != nil

@@ -10,6 +10,7 @@ func (p *process) quit(a *attempt, k *task) error {
 	defer p.ledger.addRestart(a.began)
 	switch k.behavior {
 	case leaving:
+		p.ledger.addBreak(a)
 		return errLeaves
 	case stalling:
 		p.stop()

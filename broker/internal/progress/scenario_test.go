@@ -154,8 +154,8 @@ var scenarios = []struct {
 			{kind: deployments, at: 80 * time.Second, count: 1, length: 30 * time.Second},
 		},
 	}},
-	// The job comes back as often as the quitter, and must still be handled.
-	{"record that closes its connection", plan{restart: 15 * time.Second, length: 15 * time.Minute, troubles: []trouble{
+	// The job returns with the quitter, and must still be handled. The quitter must become a dead letter.
+	{"record that closes its connection", plan{restart: 15 * time.Second, troubles: []trouble{
 		{kind: longJobs, at: 30 * time.Second, count: 1, length: time.Second},
 		{kind: closers, at: time.Minute, count: 1},
 	}}},

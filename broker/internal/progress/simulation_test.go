@@ -3,7 +3,6 @@ package progress
 import (
 	"context"
 	"fmt"
-	"log/slog"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -48,10 +47,6 @@ func simulate(t *testing.T, kind homeKind, p plan) (v verdict) {
 		ctx, end := context.WithCancel(t.Context())
 		s := &simulation{plan: p, t: t, ctx: ctx, home: h, operator: operator, ledger: newLedger(p, kind.detection)}
 		s.canCrash = kind.canCrash()
-		if p.has(quitterKinds...) {
-			defer slog.SetDefault(slog.Default())
-			slog.SetDefault(slog.New(slog.NewTextHandler(s.ledger, nil)))
-		}
 		s.createTopics()
 		s.start()
 		v = s.awaitVerdict()

@@ -51,10 +51,10 @@ type task struct {
 	reason     string        // of the dead letter
 	isRejected bool          // by the operator
 
-	failures  int           // attempts that ended with an error
-	losses    []*crash      // of a process that held it
-	lostAfter time.Duration // for how long its handler had run at the last of them
-	returns   returns
+	failures  int             // attempts that ended with an error
+	losses    []*crash        // of a process that held it
+	lostAfter time.Duration   // for how long its handler had run at the last of them
+	returns   []time.Duration // the exits of processes that may have held it
 }
 
 func newTask(r record, now time.Duration) *task {
@@ -62,6 +62,19 @@ func newTask(r record, now time.Duration) *task {
 }
 
 func (k *task) settled() time.Duration { return min(k.handled, k.dead) }
+
+// failedReturns returns how many of the task's returns until this time may have been failed attempts.
+func (k *task) failedReturns(until time.Duration) (count int) {
+	for _, at := range k.returns {
+		if at <= until {
+			count++
+		}
+	}
+	return max(count-freeReturns, 0)
+}
+
+// isIsolatedByReturns reports whether returns may have made the task a suspect.
+func (k *task) isIsolatedByReturns() bool { return k.failedReturns(never) >= 2 }
 
 func (k *task) String() string {
 	return fmt.Sprintf("%s/%s(%d:%d)", k.stage.group(), k.key, k.position.Partition, k.position.Offset)
@@ -76,4 +89,6 @@ type attempt struct {
 	takes        time.Duration
 	began, ended time.Duration
 	hasFailed    bool
+	leavesLoop   bool
+	isReturn     bool // an exit has ended it
 }

@@ -38,7 +38,7 @@ const (
 var (
 	sickKinds    = []troubleKind{fastFailures, slowFailures, hangs, killers, slowKillers, storm}
 	quitterKinds = []troubleKind{leavers, closers, stallers}
-	crashKinds   = slices.Concat(quitterKinds, []troubleKind{killers, slowKillers, storm, kills, crowd})
+	crashKinds   = []troubleKind{killers, slowKillers, storm, kills, crowd}
 	mixedKinds   = slices.Concat(sickKinds,
 		[]troubleKind{kills, longJobs, burst, delays, fullBroker, redeliveries, pause, replay, repairs})
 	allKinds = slices.Concat(mixedKinds, quitterKinds, []troubleKind{jam, deployments, crowd})
@@ -120,11 +120,11 @@ func (s *simulation) cause(t trouble) {
 	case deployments:
 		s.deploy(t)
 	case leavers:
-		s.sendQuitters(t, leaving)
+		s.sendBurst(t, record{behavior: leaving, takes: 200 * time.Millisecond})
 	case closers:
-		s.sendQuitters(t, closing)
+		s.sendBurst(t, record{behavior: closing, takes: 200 * time.Millisecond})
 	case stallers:
-		s.sendQuitters(t, stalling)
+		s.sendBurst(t, record{behavior: stalling, takes: 200 * time.Millisecond})
 	case crowd:
 		s.sendCrowd(t)
 	}
@@ -216,14 +216,12 @@ func (s *simulation) repair() {
 	}
 }
 
-// reject reports whether the broker has made the record a dead letter.
-func (s *simulation) reject(k *task, at event.Position) bool {
+func (s *simulation) reject(k *task, at event.Position) {
 	isRejected, err := s.operator.Reject(k.stage.topic(), k.stage.group(), at.Partition, at.Offset)
 	s.check(isRejected, err)
 	if isRejected {
 		s.ledger.addReject(k)
 	}
-	return isRejected
 }
 
 func (s *simulation) redeliver(stage stage) {

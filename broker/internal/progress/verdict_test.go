@@ -16,7 +16,7 @@ const (
 	serviceEnds   fault = "a service ends by itself"
 	stopHangs     fault = "a stop outlasts its handlers"
 	attemptIsLost fault = "a healthy record has lost an attempt"
-	quitterHides  fault = "a record that keeps ending its worker is not named"
+	quitterGoesOn fault = "a quitter comes back without a back-off"
 	limitBreaks   fault = "a topic exceeds its limits"
 )
 
