@@ -91,7 +91,7 @@ func sharedOverdueCrashes(t *testing.T, w *world) {
 	})
 }
 
-// returningRecords lets two records return from three clients. Then one of them fails, which ends its row.
+// returningRecords lets two records return from three clients. The fourth return of one then counts.
 func returningRecords(t *testing.T, w *world) {
 	withTwoRecords(w, func(b *event.Broker, topic string, order event.Order) {
 		takeBoth := func(worker *event.Broker) []event.ConsumerRecord {
@@ -105,9 +105,9 @@ func returningRecords(t *testing.T, w *world) {
 			}
 			require.NoError(t, worker.Close())
 		}
-		require.Equal(t, 2, must(remote.InternalsOf(b).Suspects())[0].Returning)
-		must(b.SettleWith(topic, "g", "m", takeBoth(b)[0].Settle(event.Fail), "", time.Now()))
-		require.Equal(t, 1, must(remote.InternalsOf(b).Suspects())[0].Returning)
+		require.Empty(t, must(b.Pending(topic, "g", 9)))
+		must(b.SettleWith(topic, "g", "m", takeBoth(b)[0].Settle(event.Release), remote.ReasonReturn, time.Now()))
+		require.EqualValues(t, 1, must(b.Inspect(topic)).Groups[0].Failed)
 		for range snapshotSpacing { // so that the sample has a snapshot of this state
 			must(b.Topics())
 		}

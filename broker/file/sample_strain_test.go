@@ -89,7 +89,7 @@ func (w *sampleWriter) shareOverdueCrashes(b *event.Broker) {
 	w.live(b, "overdue", 0, hang(2, both...), hang(2, both...), hang(2, both[0]), hang(1, both[1]), hang(1))
 }
 
-// keepReturning lets two records return from three connections. Then the second fails, which ends its row.
+// keepReturning lets two records return from three connections. The fourth return of the first then counts.
 func (w *sampleWriter) keepReturning(b *event.Broker) {
 	release := func(worker *event.Broker, _ *client, topic string) {
 		for _, r := range w.take(worker, topic, "worker", 2) {
@@ -105,11 +105,11 @@ func (w *sampleWriter) keepReturning(b *event.Broker) {
 		require.NoError(w.t, c.leave(w.t.Context()))
 	}
 	w.live(b, "returns", 3, release, stop, leave, func(worker *event.Broker, _ *client, topic string) {
-		require.Equal(w.t, 2, suspectsIn(b, topic).Returning)
 		taken := w.take(worker, topic, "worker", 2)
-		w.settle(worker, "worker", taken[0], event.Release, event.Settled)
-		w.settle(worker, "worker", taken[1], event.Fail, event.Settled)
-		require.Equal(w.t, 1, suspectsIn(b, topic).Returning)
+		fourth := taken[0].Settle(event.Release)
+		must(worker.SettleWith(topic, "work", "worker", fourth, remote.ReasonReturn, time.Now()))
+		w.settle(worker, "worker", taken[1], event.Release, event.Settled)
+		require.Len(w.t, must(b.Pending(topic, "work", 9)), 1)
 	})
 }
 
@@ -167,7 +167,7 @@ func answersOfStrained(t *testing.T, level codec.Level, file []byte) string {
 		r.Broker = b
 		r.describe("after open")
 		for _, found := range must(remote.InternalsOf(b).Suspects()) {
-			r.print("suspects", found.Topic, found.Records, "returning", found.Returning)
+			r.print("suspects", found.Topic, found.Records)
 		}
 		for _, order := range sampleOrders {
 			topic := "suspected." + string(order)

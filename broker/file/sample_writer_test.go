@@ -21,6 +21,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/private"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
+	"github.com/eventbroker/eventbroker/broker/internal/simulated"
 )
 
 // A sampleWriter makes the calls of the samples. It needs the clock of package synctest.
@@ -68,6 +69,8 @@ func (*sampleClient) Watch(ctx context.Context, _ []byte) error {
 func (c *sampleClient) step(do func() error) error { return c.lockedUntil(context.Background())(do) }
 
 func newSampleWriter(t *testing.T, tuned tuning) *sampleWriter {
+	simulated.ConnectionsAreProcesses = true // because each is killed alone
+	t.Cleanup(func() { simulated.ConnectionsAreProcesses = false })
 	w := &sampleWriter{t: t, path: tempPath(t), tuning: tuned}
 	w.options = Options{Capacity: 16, MaxPayload: 5000, Binary: new(true), MaxBytes: 65_000}
 	w.options.Logger = slog.New(slog.DiscardHandler)

@@ -3,6 +3,7 @@ package transfer
 import (
 	"fmt"
 	"os"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -28,7 +29,7 @@ func takeFromBothGroups(t *testing.T, b *event.Broker, topic string) {
 	}
 }
 
-// withIncidents returns a copy of the file with records that keep returning, and records that share two crashes.
+// withIncidents returns a copy of the file with records that have returned three times, and records that share two crashes.
 func withIncidents(t *testing.T, h Home) Home {
 	for range 3 {
 		b := open(t, h)
@@ -44,12 +45,12 @@ func withIncidents(t *testing.T, h Home) Home {
 	return h
 }
 
-// convict returns the suspects and the returning records, before and after an operator has rejected one suspect.
+// convict returns the suspects, before and after an operator has rejected one suspect.
 func convict(b *event.Broker) string {
 	var text strings.Builder
 	list := func() {
 		for _, s := range must(remote.InternalsOf(b).Suspects()) {
-			fmt.Fprintln(&text, "suspects", s.Topic, s.Group, s.Records, "returning", s.Returning)
+			fmt.Fprintln(&text, "suspects", s.Topic, s.Group, s.Records)
 		}
 	}
 	list()
@@ -57,3 +58,6 @@ func convict(b *event.Broker) string {
 	list()
 	return text.String()
 }
+
+// namedReturns matches what the answers of level 8 say about returns, which no call shows.
+var namedReturns = regexp.MustCompile(`(?m)^suspects returning .*\n| returning 0$`)

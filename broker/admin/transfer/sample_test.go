@@ -149,7 +149,7 @@ func TestRecordSample(t *testing.T) {
 	require.NoError(t, b.Close())
 	data := must(os.ReadFile(backup.Path))
 	state := string(must(json.Marshal(must(archive.Read(bytes.NewReader(data), codec.Latest)).Snapshots)))
-	for _, field := range []string{"Crashes", "Returns"} {
+	for _, field := range []string{"Crashes", "StopLosses"} {
 		require.True(t, must(regexp.MatchString(`"`+field+`":\[?-?[1-9]`, state)), "the backup lacks %s", field)
 	}
 	codectest.WriteSample(t, name+".backup", data)
@@ -163,6 +163,7 @@ func TestSamples_StayReadable(t *testing.T) {
 		level := codec.Level(data[len(archive.Magic)])
 		content := must(archive.Read(bytes.NewReader(data), codec.Latest))
 		want := codectest.ReadText(t, strings.TrimSuffix(path, "backup")+"txt")
+		want = namedReturns.ReplaceAllString(want, "")
 		bubble.Test(t, func(t *testing.T) {
 			time.Sleep(time.Until(content.Time) + time.Minute) // with the real clock, ids and the history would expire
 			got := answersOf(open(t, copyTo(t, Home{Path: path}, newFile(t), Changes{WithoutMessages: true})), level)

@@ -16,7 +16,7 @@ cases:
         each:
           - {call: [consume, l$(i), t, g, [{match: bad, ret: break}], {order: key, max_backoff: 3600000}], returns: null}
           - {call: [handled, l$(i)], returns: [[0, 0, bad, 1]]}
-      - {call: [log, 1], returns: ["handler failed: retry offset=0 attempt=1"]}
+      - {call: [log, 1], returns: ["handler failed: retry offset=0 attempt=1 key=bad"]}
       - {call: [consume, l, t, g, [{match: bad, ret: break}], {timeout: 1}], returns: null}
       - {call: [handled, l], returns: [{for: i, from: 1, to: 20, each: [[0, $(i), good, 1]]}]}
       - call: [pending, t, g, 9]

@@ -4,7 +4,7 @@ system: event
 cases:
   - id: file-counts-the-returns-of-closed-connections
     spec: [CL-18, SV-39]
-    why: the file keeps the count, and the next service logs the dead letter
+    why: the body closes the broker, as an exit does; the file keeps the count, and the next service logs the dead letter
     needs: [worker_log]
     new: [9]
     steps:
@@ -14,8 +14,7 @@ cases:
         from: 1
         to: 4
         each:
-          - {call: [join_with, t, g, m, {max_attempts: 1}], returns: [0]}
-          - {call: [next_at, t, g, m, [], 1, 0], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: bad, attempt: 1, delivery: $(i)}]}}
+          - {call: [note, ends, [consume, l$(i), t, g, [{do: [[close]]}], {member: m, max_attempts: 1}]], returns: null} # it fails in some languages
           - {call: [reopen, first], returns: null}
       - {call: [causes, t, g], returns: [[0, 0, "its worker has ended, and the record has used up its three free returns", m]]}
       - {call: [serve, s, t, g, []], returns: null}

@@ -32,17 +32,3 @@ func (l outputLister) listKeyField() {
 		l.command(line)
 	}
 }
-
-// listReturningRecord shows and rejects a record that keeps ending its worker.
-func (l outputLister) listReturningRecord() {
-	program := l.tree.buildAlone(l.t, todaysTree(l.t).path("ci/suites/released/testdata/returning/main.go"))
-	l.tree.run(l.t, program, filepath.Join(l.folder, "returning.db"))
-	for _, line := range []string{
-		"status returning.db --check",
-		"peek returning.db orders billing --pending",
-		"reject returning.db orders billing --partition 0 --offset 0",
-	} {
-		l.command(line)
-	}
-	require.Contains(l.t, l.api["eventbroker status returning.db --check .problems[].kind"], "string stuck", l.tree.name)
-}

@@ -48,7 +48,6 @@ func listOutputs(t *testing.T, tr tree) outputLister {
 	l.listSearchAndLimits()
 	l.listClusterSalvage()
 	l.listKeyField()
-	l.listReturningRecord()
 	l.listCheckedCopy()
 	return l
 }
