@@ -78,9 +78,8 @@ func (h *Handler) waiting(ctx context.Context, query url.Values) (any, error) {
 	page := newList()
 	for int(partition) < topic.Partitions && ctx.Err() == nil {
 		groups := []string{query.Get("group")}
-		oldest := topic.History.Oldest // only windows have the records below these offsets
-		if groups[0] == "" && int(partition) < len(oldest) && offset < oldest[partition] {
-			groups = append(groups, groupsWithWindows(&topic)...)
+		if groups[0] == "" {
+			groups = queuedSources(&topic, int(partition), offset)
 		}
 		records, err := h.peek(query.Get("topic"), groups, int(partition), offset, pageSize+1-len(page.Records))
 		if err != nil {
@@ -102,13 +101,25 @@ func (h *Handler) waiting(ctx context.Context, query url.Values) (any, error) {
 	return page, ctx.Err()
 }
 
-func groupsWithWindows(topic *event.TopicStatus) (names []string) {
+// queuedSources returns the groups whose records make up the list of a topic from this offset on. The empty name stands
+// for the history and the retained records.
+func queuedSources(topic *event.TopicStatus, partition int, offset int64) []string {
+	var behind, byKey []string
 	for _, g := range topic.Groups {
-		if g.Order == event.ByKey && g.Lag > g.Redeliveries {
-			names = append(names, g.Name)
+		if g.Lag > g.Redeliveries {
+			behind = append(behind, g.Name)
+			if g.Order == event.ByKey {
+				byKey = append(byKey, g.Name)
+			}
 		}
 	}
-	return names
+	switch h := topic.History; {
+	case h.Duration == 0 && h.MaxBytes == 0 && len(byKey) > 0: // the topic keeps settled records for a new group
+		return behind
+	case partition < len(h.Oldest) && offset < h.Oldest[partition]: // only windows have these records
+		return append(byKey, "")
+	}
+	return []string{""}
 }
 
 // peek merges the results of [event.Broker.Peek] for the groups. Each may be cut short, so the list ends with the

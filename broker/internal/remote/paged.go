@@ -40,7 +40,8 @@ type Paged interface {
 	HoldMoves(now time.Time)
 	// HasHistory reports whether a history has records.
 	HasHistory() bool
-	// Shed lets the histories drop at least this many bytes if they can, at the log's time and level.
+	// Shed lets the histories drop at least this many bytes if they can, at the log's time and level. Even for 0, it
+	// drops the settled records that topics keep only for new groups.
 	Shed(bytes int64, now time.Time, level codec.Level)
 
 	// Stored returns the size of the blocks in use.

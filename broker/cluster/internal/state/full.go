@@ -24,7 +24,7 @@ func (s *State) changeSpace(c *protocol.SpaceChange) bool {
 	if c.IsFull {
 		s.FullAt = s.Position
 	}
-	if m := s.Paged(); m != nil && c.Shed > 0 {
+	if m := s.Paged(); m != nil && c.IsFull {
 		m.Shed(c.Shed, s.Time, s.Level)
 	}
 	return true

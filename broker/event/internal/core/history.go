@@ -78,11 +78,13 @@ func (b *Broker) Retain(topic string, r base.Retention) (bool, error) {
 		t.beginHistory()
 		t.replicated.estimateSegments(len(t.partitions) + 1)
 	}
+	if t.replicated.keepsUnsettled() && (!t.history.HasLimit() || r == base.Retention{}) {
+		t.history.CutAt = 0 // it has another meaning without limits
+	}
 	t.history.Duration = r.Duration.Milliseconds()
 	t.history.MaxBytes = r.MaxBytes
 	t.history.firstExpiry = 0
 	if t.history.keepsOnlyUnsettled() {
-		t.history.CutAt = 0
 		for i := range t.partitions {
 			t.history.admitUnsettled(&t.partitions[i])
 		}

@@ -187,15 +187,14 @@ func (b *budget) evictHistory() {
 
 func (b *budget) dropHistories() {
 	for b.usage.all+b.historyBytes >= b.max {
-		if dropFromLargest(maps.Keys(b.histories)) == 0 {
+		if _, bytes := dropFromLargest(maps.Keys(b.histories)); bytes == 0 {
 			return
 		}
 	}
 }
 
-// dropFromLargest drops a segment of the largest history that can drop one, and returns its bytes, or 0.
-func dropFromLargest(histories iter.Seq[*history]) int64 {
-	var largest *history
+// dropFromLargest drops a segment of the largest history that can drop one. bytes is 0 if none can.
+func dropFromLargest(histories iter.Seq[*history]) (largest *history, bytes int64) {
 	var from *partition
 	for h := range histories {
 		if largest != nil && !h.isLargerThan(largest) {
@@ -207,14 +206,14 @@ func dropFromLargest(histories iter.Seq[*history]) int64 {
 		}
 	}
 	if largest == nil {
-		return 0
+		return nil, 0
 	}
 	if largest.replicated.remembersCuts() && !largest.keepsOnlyUnsettled() {
 		largest.CutAt = max(largest.clock.callTime(), 1) // 0 would mean never
 	}
-	bytes := from.dropSegment()
+	bytes = from.dropSegment()
 	largest.count(-bytes)
-	return bytes
+	return largest, bytes
 }
 
 func (h *history) isLargerThan(other *history) bool {
@@ -245,11 +244,14 @@ func (r *Replicated) ShedBytes(wanted int64) bool {
 	histories := r.histories()
 	var shed int64
 	for shed < wanted {
-		bytes := dropFromLargest(slices.Values(histories))
+		h, bytes := dropFromLargest(slices.Values(histories))
 		if bytes == 0 {
 			break
 		}
 		shed += bytes
+		if h.keepsOnlyUnsettled() {
+			shed += h.pauseSurplus()
+		}
 	}
 	return shed > 0
 }

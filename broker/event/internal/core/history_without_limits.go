@@ -29,6 +29,10 @@ import (
 // bounded by the capacity, so a new group is about as far behind as any other group may be.
 const maxSurplusBytes = 64 << 20
 
+// surplusPause is for how many milliseconds a history without limits keeps no surplus, after it has given way to a full
+// disk. Otherwise the surplus would soon fill the disk again, and full servers refuse sends for a while (CL-14).
+const surplusPause = 60 * 60 * 1000
+
 // keepsOnlyUnsettled reports whether the rules of this file apply. h may be nil.
 func (h *history) keepsOnlyUnsettled() bool {
 	return h != nil && !h.HasLimit() && h.replicated.keepsUnsettled()
@@ -78,14 +82,21 @@ func (h *history) dropUnneeded(p *partition) {
 
 // mayHaveSurplus is mostly false, and saves the call of dropSurplus.
 func (h *history) mayHaveSurplus(p *partition) bool {
-	return p.unsettled > int64(h.limits.capacity) || h.bytes > maxSurplusBytes
+	return p.unsettled > int64(h.limits.capacity) || h.bytes > maxSurplusBytes || h.CutAt != 0
 }
 
 // dropSurplus drops the oldest segments while the records that are not exempt exceed a bound.
 func (h *history) dropSurplus(p *partition) {
+	if h.CutAt != 0 && h.clock.callTime() >= h.CutAt+surplusPause {
+		h.CutAt = 0
+	}
+	most := int64(h.limits.capacity)
+	if h.CutAt != 0 {
+		most = 0
+	}
 	exempt := p.exemptStart()
 	mayDropBelow := min(exempt, p.firstCommitted())
-	for exempt-p.unsettledStart() > int64(h.limits.capacity) && p.segments[0].End <= mayDropBelow {
+	for exempt-p.unsettledStart() > most && p.segments[0].End <= mayDropBelow {
 		h.count(-p.dropSegment())
 	}
 	for h.bytes > maxSurplusBytes && h.bytes-h.exemptBytes() > maxSurplusBytes { // the first test only saves time
@@ -95,6 +106,26 @@ func (h *history) dropSurplus(p *partition) {
 		}
 		h.count(-oldest.dropSegment())
 	}
+}
+
+// pauseSurplus drops the whole surplus for a while, and returns its bytes.
+func (h *history) pauseSurplus() int64 {
+	before := h.bytes
+	h.CutAt = max(h.clock.callTime(), 1) // 0 would mean never
+	for i := range h.partitions {
+		h.dropSurplus(&h.partitions[i])
+	}
+	return before - h.bytes
+}
+
+// PauseSurpluses is pauseSurplus for all topics that have a surplus, because a cluster's servers are full (CL-14).
+func (r *Replicated) PauseSurpluses() (bytes int64) {
+	for _, h := range r.histories() {
+		if h.keepsOnlyUnsettled() && h.bytes > h.exemptBytes() {
+			bytes += h.pauseSurplus()
+		}
+	}
+	return bytes
 }
 
 // firstReadable returns the oldest offset that a group can start at, or the end if there is none.

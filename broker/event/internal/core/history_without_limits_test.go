@@ -92,6 +92,22 @@ func TestWithoutLimits_GivesWayToAFullDiskWithoutACut(t *testing.T) {
 	assert.Equal(t, 3, missed)
 }
 
+// FI-12
+func TestWithoutLimits_KeepsNoSurplusForAWhileAfterAFullDisk(t *testing.T) {
+	r := newReplica(t, 99, 1)
+	m := r.join(1, "g", "m", base.Rules{Order: base.ByKey})
+	r.ackAll(m, r.hold(m, 5, kib)[1:])
+	r.call(1, func() { r.ShedBytes(1) })
+	assert.EqualValues(t, kib, r.HistoryBytes(), "one record is exempt")
+	r.restart()
+	r.ackAll(m, r.hold(m, 5, kib))
+	assert.EqualValues(t, kib, r.HistoryBytes())
+
+	r.now += surplusPause
+	r.ackAll(m, r.hold(m, 5, kib))
+	assert.EqualValues(t, 6*kib, r.HistoryBytes())
+}
+
 // CL-13
 func TestWithoutLimits_AllowsALowerMaxBytes(t *testing.T) {
 	r := newEmptyReplica(t, 9, broker.Options{MaxBytes: 99 * kib})

@@ -59,7 +59,7 @@ func (v View) FirstArrival(partition int) time.Time {
 // zero time.
 func (v View) HistoryCutAt() time.Time {
 	h := v.topic.history
-	isUncut := h == nil || h.CutAt == 0
+	isUncut := h == nil || h.CutAt == 0 || h.keepsOnlyUnsettled()
 	if isUncut || (h.Duration != 0 && v.topic.broker.callTime() > h.CutAt+h.Duration) {
 		return time.Time{}
 	}

@@ -24,9 +24,12 @@ func (m *stateMachine) HoldMoves(now time.Time) {
 func (m *stateMachine) HasHistory() bool { return m.core.HistoryBytes() > 0 }
 
 func (m *stateMachine) Shed(bytes int64, now time.Time, level codec.Level) {
+	if bytes == 0 && m.core.IsRaisedBy(codec.UnsettledStart) { // an older log has no call for this
+		return
+	}
 	m.insist(core.Call{Time: now, Level: level}, func(call core.Call) {
 		m.core.Begin(call)
-		m.core.ShedBytes(bytes)
+		m.core.ShedBytes(bytes - m.core.PauseSurpluses())
 		m.core.End()
 	})
 }

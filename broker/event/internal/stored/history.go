@@ -19,7 +19,7 @@ type History struct {
 	Period     HistoryPeriod
 
 	// CutAt is when a full disk or broker has last dropped records, in milliseconds since 1970. It is 0 again when the
-	// history reaches one of its own limits.
+	// history reaches one of its own limits. Without limits, only a full disk sets it, to pause the surplus (FI-12).
 	CutAt int64 `level:"6"`
 	// Open has for each partition the number of its last records that are unsettled (EX-49). It is empty if none is.
 	Open []int64 `level:"6"`
