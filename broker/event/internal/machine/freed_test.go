@@ -57,10 +57,15 @@ func compareCounts(file *stored.File, from remote.BlockReader, check func(list s
 		}
 		for i := 0; topic.Delays != nil && i < len(topic.Partitions); i++ {
 			for _, r := range topic.Delays.Partitions[i].Runs {
+				stale := maps.Clone(r.Freed)
 				for _, s := range r.Records.Blocks {
+					delete(stale, s.First)
 					compare("delayed records", s.Block, s.Count, r.Freed[s.First], func(i int) bool {
 						return s.First+int64(i) < r.Records.First || r.IsCancelled(s.First+int64(i))
 					})
+				}
+				for _, freed := range stale {
+					check("delayed records in blocks that are gone", freed, 0)
 				}
 			}
 		}
@@ -190,20 +195,26 @@ func TestFreed_ABlockOfLevel8StaysUncounted(t *testing.T) {
 
 // A salvage numbers the blocks of a run anew, and moves a held-back record into an entry whose record is lost.
 func TestFreed_ASalvageLeavesNoWrongCount(t *testing.T) {
-	newFile := func() *sparseFile {
-		f := newSparseFile(t)
-		f.level = codec.Latest
-		f.fillEachList()
-		f.loseSomeOfEachList(0)
-		return f
-	}
-	for offset := range newFile().blocks {
-		f := newFile()
-		f.damaged = map[int64]bool{offset: true}
-		f.machine.DropDamaged(&remote.Damage{})
-		compareCounts(machine.CoreOf(f.machine).SnapshotFile(), f, func(list string, counted, lost int) {
-			assert.Contains(t, []int{0, lost}, counted, "%s, after damage to block %d", list, offset)
-		})
+	for _, hasLostItems := range []bool{false, true} {
+		newFile := func() *sparseFile {
+			f := newSparseFile(t)
+			f.level = codec.Latest
+			f.fillEachList()
+			if hasLostItems {
+				f.loseSomeOfEachList(0)
+			}
+			return f
+		}
+		for offset := range newFile().blocks {
+			f := newFile()
+			f.damaged = map[int64]bool{offset: true}
+			f.machine.DropDamaged(&remote.Damage{})
+			compareCounts(machine.CoreOf(f.machine).SnapshotFile(), f, func(list string, counted, lost int) {
+				if isUncounted := hasLostItems && counted == 0; !isUncounted {
+					assert.Equal(t, lost, counted, "%s, after damage to block %d", list, offset)
+				}
+			})
+		}
 	}
 }
 
@@ -225,13 +236,13 @@ func TestFreed_ADenseBlockIsNotCopied(t *testing.T) {
 
 // FI-06. A removal needs no disk, so the reserve must have room for the counts and the bits of all blocks.
 func TestFreed_TheEstimateCoversTheCounts(t *testing.T) {
-	const count = 4000
+	const count = 6000
 	for name, remove := range map[string]func(*sparseFile){
 		"dead letters": func(f *sparseFile) {
 			f.send(count, 100, plain)
 			discard := protocol.Call{Op: "discard"}
 			for i, r := range f.work(func(int64) base.Outcome { return base.Reject }) {
-				if i%10 == 0 {
+				if i%3 == 0 {
 					discard.Deliveries = append(discard.Deliveries, r.Delivery)
 				}
 			}
@@ -242,6 +253,8 @@ func TestFreed_TheEstimateCoversTheCounts(t *testing.T) {
 	} {
 		f := newSparseFile(t)
 		f.level = codec.Latest
+		f.complete = 500 // many blocks, so that the other parts of the estimate cannot cover them
+		f.small = 0      // the disk is full
 		remove(f)
 		before, growth := f.state, f.machine.Growth()
 		f.checkpoint()
@@ -264,8 +277,7 @@ func TestFreed_UncountedBlocksComeLast(t *testing.T) {
 	old := f.count
 	f.level = codec.Latest
 	f.small = 0 // so the file rewrites nothing
-	f.send(200, 400, plain)
-	f.work(failEvery(25))
+	sparseScenes["dead letters"](f)
 	pages := f.machine.SparsePages(f.level, sparseBlock)
 	assert.Greater(t, pages[0].Number, old)
 	assert.LessOrEqual(t, pages[len(pages)-1].Number, old)
