@@ -146,7 +146,7 @@ func (s *saver) save(local *localState) (next epoch, err error) {
 		Time:        local.saved.Time,
 		HighestTime: local.saved.HighestTime,
 	}
-	if saved.State, err = local.machine.Save(codec.Latest, s); err != nil {
+	if saved.State, err = local.machine.Save(s); err != nil {
 		return next, err
 	}
 	saved.Used = newSpace(s.used)

@@ -114,11 +114,11 @@ type foreignMachine struct {
 	blocks remote.BlockReader
 }
 
-func (m foreignMachine) Save(level codec.Level, to remote.BlockWriter) ([]byte, error) {
+func (m foreignMachine) Save(to remote.BlockWriter) ([]byte, error) {
 	if _, isDry := to.(dryRun); !isDry {
 		to = blockCopier{to, m.blocks}
 	}
-	return m.FileMachine.Save(level, to)
+	return m.FileMachine.Save(to)
 }
 
 // A blockCopier keeps a block by writing it anew.

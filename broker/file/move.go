@@ -9,7 +9,6 @@ import (
 	"sync/atomic"
 
 	"github.com/eventbroker/eventbroker/broker"
-	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -87,7 +86,7 @@ func (c *client) blocksToMove(from int64) ([]remote.Block, error) {
 		ep, _ := c.shared.position()
 		local, err := localStateAt(c.store, ep, ep.Start)
 		if err == nil {
-			_, err = local.machine.Save(codec.Latest, list)
+			_, err = local.machine.Save(list)
 		}
 		return err
 	})

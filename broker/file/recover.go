@@ -6,7 +6,6 @@ import (
 	"log/slog"
 
 	"github.com/eventbroker/eventbroker/broker"
-	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/random"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
@@ -20,7 +19,7 @@ func writeNew(s *store, local *localState, t *tuning, isBackup bool) (h header, 
 		func() error { return s.writeHeader(0, header{}) },
 		s.sync,
 		func() (err error) {
-			state, err := local.machine.Save(codec.Latest, dryRun{to})
+			state, err := local.machine.Save(dryRun{to})
 			if err == nil {
 				to.size, err = s.fill(headerSize, secondCopyEnd(int64(len(state))))
 			}

@@ -1,6 +1,9 @@
 package file
 
-import "github.com/eventbroker/eventbroker/broker/internal/remote"
+import (
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
+)
 
 // Each checkpoint rewrites some sparse blocks. A file with few calls has few checkpoints, so its maintenance writes one
 // in each round while such blocks are left.
@@ -32,5 +35,5 @@ func (r *rewriter) rewrite(c *client) error {
 
 // waste returns the bytes that rewrites would free, or 0 if they are not worth it. It needs mu.
 func (c *client) waste() int64 {
-	return remote.Waste(c.local.machine.SparsePages(c.local.level, c.tuning.block))
+	return remote.Waste(c.local.machine.SparsePages(codec.Latest, c.tuning.block))
 }

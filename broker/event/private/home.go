@@ -20,7 +20,7 @@ func NewMachine(capacityPerPartition int, options event.Options) (remote.Machine
 	return machine.New(capacityPerPartition, options)
 }
 
-// NewFileMachine returns a state machine with a state that Save has returned at this level, or without topics if the
+// NewFileMachine returns a state machine with the state of a checkpoint of this level, or without topics if the
 // state is empty. It fails like [event.New].
 func NewFileMachine(
 	capacityPerPartition int, options event.Options, blocks remote.BlockReader, level codec.Level, state []byte,

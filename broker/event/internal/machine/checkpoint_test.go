@@ -73,7 +73,7 @@ func (f *savedFile) checkpoint() {
 	f.t.Helper()
 	const spanBytes = 100 // for the places of new blocks, which a file reserves itself
 	f.blocks.next = map[int64]string{}
-	state := block.Must(f.saved.Save(codec.Latest, f.blocks))
+	state := block.Must(f.saved.Save(f.blocks))
 	var all, added int64
 	for offset, data := range f.blocks.next {
 		all += int64(len(data))

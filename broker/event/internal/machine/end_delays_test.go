@@ -41,7 +41,7 @@ func (f *delayFile) load() remote.FileMachine {
 
 func (f *delayFile) checkpoint() {
 	f.blocks.next = map[int64]string{}
-	f.state = block.Must(f.Save(codec.Latest, f.blocks))
+	f.state = block.Must(f.Save(f.blocks))
 	f.blocks.blocks = f.blocks.next
 	f.FileMachine = f.load()
 }

@@ -220,7 +220,7 @@ func TestFileMachine_AgreesWithOneThatNeverSaves(t *testing.T) {
 				}
 				blocks.next = map[int64]string{}
 				blocks.small = oneOf(r, 0, 128, blocks.complete)
-				state := block.Must(machines[caller].Save(codec.Latest, blocks))
+				state := block.Must(machines[caller].Save(blocks))
 				blocks.blocks = blocks.next
 				machines = []remote.FileMachine{load(state), load(state), load(state)}
 			}

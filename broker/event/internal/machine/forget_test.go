@@ -91,7 +91,7 @@ func TestForget_NoCheckpointBringsAnIDBack(t *testing.T) {
 			}
 			blocks.next = map[int64]string{}
 			blocks.small = oneOf(r, 0, blocks.complete, blocks.complete)
-			state := block.Must(file.Save(codec.Latest, blocks))
+			state := block.Must(file.Save(blocks))
 			blocks.blocks = blocks.next
 			file = load(state)
 			if r.IntN(4) == 0 {

@@ -96,7 +96,7 @@ func TestIDs_AreTheSameInAllCopies(t *testing.T) {
 
 			blocks.next = map[int64]string{}
 			blocks.small = oneOf(r, 0, blocks.complete)
-			state := block.Must(file.Save(codec.Latest, blocks))
+			state := block.Must(file.Save(blocks))
 			blocks.blocks = blocks.next
 			file = block.Must(machine.NewFile(capacity, options, blocks, codec.Latest, state))
 

@@ -35,7 +35,7 @@ func (f *savedFile) cancel(id string) (cancelled bool) {
 // reload is checkpoint without the checks.
 func (f *savedFile) reload() {
 	f.blocks.next = map[int64]string{}
-	f.state = block.Must(f.saved.Save(codec.Latest, f.blocks))
+	f.state = block.Must(f.saved.Save(f.blocks))
 	f.blocks.blocks = f.blocks.next
 	f.saved = f.load()
 }

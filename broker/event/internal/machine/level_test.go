@@ -12,9 +12,18 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
 	"github.com/eventbroker/eventbroker/broker/event/internal/machine"
 	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
+	"github.com/eventbroker/eventbroker/broker/event/internal/snapshot"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
+
+// blocksAt returns the state after a checkpoint of this level, which only a cluster's log may still order.
+func blocksAt(m remote.FileMachine, level codec.Level, from remote.BlockReader, to remote.BlockWriter) *stored.File {
+	file := machine.CoreOf(m).SnapshotFile()
+	snapshot.WriteBlocks(file, &block.Writer{From: from, To: to}, level)
+	return file
+}
 
 // newHeldRedelivery returns a file with a history whose only key has a redelivery in flight, and the offsets 2 and 3
 // held back behind it in a block. With isSecond, the redelivery has come behind offset 1, and the block is older.

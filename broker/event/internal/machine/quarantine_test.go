@@ -57,7 +57,7 @@ func (f *failingFile) load() {
 
 func (f *failingFile) checkpoint() {
 	f.next = map[int64]string{}
-	f.state = block.Must(f.machine.Save(codec.Latest, f))
+	f.state = block.Must(f.machine.Save(f))
 	f.blocks = f.next
 	f.load()
 }

@@ -47,12 +47,12 @@ func (m *stateMachine) planOrdered(level codec.Level, order remote.Rewrite, to r
 }
 
 // plan returns the plan of a file's checkpoint, or nil.
-func (m *fileMachine) plan(level codec.Level, to remote.BlockWriter) *block.Plan {
+func (m *fileMachine) plan(to remote.BlockWriter) *block.Plan {
 	blockSize, small := to.Sizes()
-	if level < codec.Rewrites || small == 0 { // the disk is full
+	if small == 0 { // the disk is full
 		return nil
 	}
-	sparse, isWorthIt := m.survey(level, blockSize).SparsePages()
+	sparse, isWorthIt := m.survey(codec.Latest, blockSize).SparsePages()
 	if !isWorthIt {
 		return nil
 	}

@@ -135,9 +135,16 @@ func (f *sparseFile) call(c protocol.Call, value any) {
 	}
 }
 
+func (f *sparseFile) save() []byte {
+	if f.level == codec.Latest {
+		return block.Must(f.machine.Save(f))
+	}
+	return f.level.Append(nil, blocksAt(f.machine, f.level, f, f))
+}
+
 func (f *sparseFile) checkpoint() {
 	f.next = map[int64]string{}
-	state := block.Must(f.machine.Save(f.level, f))
+	state := f.save()
 	f.blocks = f.next
 	f.load(state)
 }
@@ -376,7 +383,7 @@ func TestRewrite_ALogOfLevel8JudgesByTheNumberOfItems(t *testing.T) {
 		f.removeLongLetters("discard", long)
 		f.next = map[int64]string{}
 		replica := block.Must(machine.New(1e6, sparseOptions)).(remote.Paged)
-		require.NoError(t, replica.Resume(f.level, f, block.Must(f.machine.Save(f.level, f))))
+		require.NoError(t, replica.Resume(f.level, f, f.save()))
 		f.blocks = f.next
 		assert.Nil(t, replica.SparsePages(codec.Rewrites, sparseBlock))
 		before := f.count

@@ -44,7 +44,7 @@ func (c copiedBlocks) Keep(b remote.Block) (remote.Block, error) {
 }
 
 // restoreBackup returns a new file with the state of a backup, which it scans or reads whole. The file
-// gets a checkpoint of this level.
+// gets the blocks of this level.
 func restoreBackup(backup []byte, s remote.Settings, scans bool, level codec.Level) (_ remote.FileMachine, err error) {
 	from := &snapshot.Streamed{File: &stored.File{Image: decodeState(backup), Shelved: map[string]stored.TopicBlocks{}}}
 	if scans {
@@ -60,9 +60,9 @@ func restoreBackup(backup []byte, s remote.Settings, scans bool, level codec.Lev
 		return nil, err
 	}
 	blocks := &mapBlocks{next: map[int64]string{}, complete: 64 << 10}
-	state := block.Must(m.Save(level, copiedBlocks{blocks, from}))
+	state := codec.Latest.Append(nil, blocksAt(m, level, from, copiedBlocks{blocks, from}))
 	blocks.blocks = blocks.next
-	return machine.NewFile(s.Limit, broker.Options(s.Limits), blocks, level, state)
+	return machine.NewFile(s.Limit, broker.Options(s.Limits), blocks, codec.Latest, state)
 }
 
 // MV-04
@@ -114,7 +114,7 @@ func TestScan_RestoresTheSameBrokerAsTheWholeSnapshot(t *testing.T) {
 			source.MoveWaits(time.Duration(r.IntN(10)) * time.Second)
 			if r.IntN(3) > 0 {
 				blocks.next = map[int64]string{}
-				state := block.Must(source.Save(codec.Latest, blocks))
+				state := block.Must(source.Save(blocks))
 				blocks.blocks = blocks.next
 				source = block.Must(machine.NewFile(s.Limit, broker.Options(s.Limits), blocks, codec.Latest, state))
 			}

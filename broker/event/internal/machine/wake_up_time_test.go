@@ -188,7 +188,7 @@ func TestFileMachine_WakeUpTimesTellWhenMembersHaveRecords(t *testing.T) {
 			}
 			if r.IntN(100) == 0 {
 				blocks.next = map[int64]string{}
-				state := block.Must(f.machine.Save(codec.Latest, blocks))
+				state := block.Must(f.machine.Save(blocks))
 				blocks.blocks = blocks.next
 				f.machine = load(state)
 				f.watch()
