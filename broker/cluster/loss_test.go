@@ -402,6 +402,6 @@ func TestLoss_ProblemsExplainAnIsolation(t *testing.T) {
 			assert.Equal(t, topic, problems[i].Topic)
 			assert.Contains(t, problems[i].Text, isolation)
 		}
-		assert.Contains(t, problems[0].Text, "1 record may have crashed a process")
+		assert.Contains(t, problems[0].Text, "1 record may have ended a process")
 	})
 }

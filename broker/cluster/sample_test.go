@@ -19,6 +19,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/event/private"
 	"github.com/eventbroker/eventbroker/broker/internal/codec/codectest"
+	"github.com/eventbroker/eventbroker/broker/internal/simulated"
 )
 
 const sampleName = "log.json.gz"
@@ -86,6 +87,8 @@ func record(t *testing.T, scenes ...func(*testing.T, *world)) (entries []Entry) 
 		last++
 		return last
 	}
+	simulated.ConnectionsAreProcesses = true // because each is lost alone
+	defer func() { simulated.ConnectionsAreProcesses = false }()
 	inYoungWorld(t, func(t *testing.T, w *world) {
 		for i, scene := range scenes {
 			if i > 0 {

@@ -29,7 +29,7 @@ func takeFromBothGroups(t *testing.T, b *event.Broker, topic string) {
 	}
 }
 
-// withIncidents returns a copy of the file with records that have returned three times, and records that share two crashes.
+// withIncidents returns a copy of the file with records that have three returns, and records that share two crashes.
 func withIncidents(t *testing.T, h Home) Home {
 	for range 3 {
 		b := open(t, h)

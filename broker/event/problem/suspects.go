@@ -38,7 +38,7 @@ func (f *finder) checkSuspects(t *topic, g *base.GroupStatus) []base.Problem {
 	var text []string
 	if s.Records > 0 {
 		p.Records = s.Records
-		text = append(text, fmt.Sprintf("%s may have crashed or ended a process, so each process tries only one at a time.",
+		text = append(text, fmt.Sprintf("%s may have ended a process, so each process tries only one at a time.",
 			figure.Count(s.Records, "record")))
 	}
 	if s.Member != "" {

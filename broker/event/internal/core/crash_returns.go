@@ -20,7 +20,8 @@ func (r *Replicated) returnAll(t *topicState, deliveries []claimedDelivery, ranA
 			continue
 		}
 		if !hasFreeReturn(d.attempt.retries) {
-			r.call.Group = d.holder.group.name             // a dead letter reads its record, and may meet a damaged block
+			// A dead letter reads its record, so a damaged block must know whose partition it stops.
+			r.call.Group = d.holder.group.name
 			d.attempt.retries.LastLoss = base.LostInReturn // so that the next worker logs the failed attempt
 		}
 		// Among several records, this one may have been prefetched, or have run beside the cause. So it must run apart
