@@ -3,13 +3,11 @@ package file
 import (
 	"fmt"
 	"log/slog"
-	"strings"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/codec/codectest/sparsetest"
@@ -17,8 +15,8 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
-// From level 8 on, the samples whose names begin with "strained" have rewritten blocks, records with incidents, and
-// more bytes than max_bytes. The other samples cannot exceed that limit, because their reader sends records.
+// From level 8 on, the samples whose names begin with "strained" have rewritten blocks, and records with incidents. At
+// level 8, their topic "flood" also has more bytes than max_bytes.
 
 // writeStrainedSample is [writeSample] for these samples. The journal has all calls after the rewrites.
 func writeStrainedSample(t *testing.T) *sampleWriter {
@@ -33,7 +31,6 @@ func writeStrainedSample(t *testing.T) *sampleWriter {
 	w.shareCrashes(b)
 	w.shareOverdueCrashes(b)
 	w.keepReturning(b)
-	w.overfillBudget(b, c.client)
 	return w
 }
 
@@ -122,38 +119,6 @@ func suspectsIn(b *event.Broker, topic string) remote.Suspects {
 	return remote.Suspects{}
 }
 
-// overfill starts sends, makes the call of a stopping service, and returns how many of the records are published.
-func overfill(t *testing.T, b *event.Broker, c *client, topic string, count, size int) (published int) {
-	var senders []*event.Sender
-	for range count {
-		payload := strings.Repeat(".", size)
-		senders = append(senders, must(b.StartSend(topic, payload, event.SendOptions{}, event.Forever)))
-	}
-	callAsService(c, "overfill", topic)
-	for _, s := range senders {
-		if _, err := s.Stop(); err != nil {
-			require.ErrorIs(t, err, broker.ErrFull)
-		} else {
-			published++
-		}
-	}
-	return published
-}
-
-// overfillPartition belongs to [writeSample].
-func (w *sampleWriter) overfillPartition(*event.Broker) {
-	b, c := w.connect()
-	w.create(b, "overfull", 1, w.options.Capacity)
-	require.Equal(w.t, 2, overfill(w.t, b, c.client, "overfull", 2, 1))
-}
-
-// overfillBudget exceeds max_bytes until the topic reaches its bound.
-func (w *sampleWriter) overfillBudget(b *event.Broker, c *client) {
-	w.create(b, "flood", 1, 0)
-	require.Less(w.t, overfill(w.t, b, c, "flood", 42, 5000), 42)
-	require.Greater(w.t, must(b.Inspect("flood")).UsedBytes, w.options.MaxBytes)
-}
-
 // answersOfStrained returns the content of a file of [writeStrainedSample], and its answers to later calls.
 func answersOfStrained(t *testing.T, level codec.Level, file []byte) string {
 	r := sampleReader{level: level}
@@ -173,9 +138,6 @@ func answersOfStrained(t *testing.T, level codec.Level, file []byte) string {
 			topic := "suspected." + string(order)
 			r.print("\n# convict:", topic, must(r.RejectID(topic, "work", "0")))
 			r.inspectRecords(topic)
-		}
-		for _, topic := range []string{"flood", "sparse.failing"} {
-			r.print("overfill", topic, overfill(t, b, c, topic, 16, 5000))
 		}
 		for _, topic := range []string{"flood", "sparse.failing", "sparse.dead", "sparse.delayed"} {
 			r.giveUp(c, topic)

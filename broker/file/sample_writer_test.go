@@ -98,7 +98,7 @@ func writeSample(t *testing.T, tuned tuning) *sampleWriter {
 		w.quarantine, w.poll, w.removeDeadLetters, w.crash, w.handOver, w.workByKey, w.delayMore, w.useIDs, w.pause,
 		w.repair, w.shedHistory, w.sendBatches, w.expireSend, w.waitForRoom, w.replay, w.endTickets, w.endTimers,
 		w.retryByTime, w.loseRetriers, w.killAfterStops, w.loseOverdueHandlers, w.makePrimeSuspects,
-		w.correctRejected, w.replayBeyondCapacity, w.overfillPartition, w.holdHistories, w.setClockBack,
+		w.correctRejected, w.replayBeyondCapacity, w.holdHistories, w.setClockBack,
 	} {
 		time.Sleep(time.Second)
 		calls(b)

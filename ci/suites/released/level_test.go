@@ -42,32 +42,16 @@ const probeMethod = `func (r *Replicated) Probe() string {
 }`
 
 // nextLevel returns a file for go build -overlay that raises the level as a later version would.
-// The level has a new operation, and new fields in front of requests, calls, results and the state.
-// New clients and the replica set some of them, and new clients send only with the new operation. The
+// The level has a new operation, and new fields in front of calls, results and the state.
+// New clients set some of them, and send only with the new operation. The
 // level also corrects the operation publish, which now numbers its payloads; a file keeps the count.
 func nextLevel(t *testing.T) string {
 	today := todaysTree(t)
 	level := levelOf(t, today)
 	field := fmt.Sprintf("\nProbe string `level:\"%d\"`", level+1)
-	const cluster = "broker/cluster/internal/"
 	replaced := map[string]string{}
 	for name, edits := range map[string][][2]string{
-		levelFile: {{fmt.Sprint("Latest Level = ", level), fmt.Sprint("Latest Level = ", level+1)}},
-		cluster + "protocol/request.go": {
-			{"type Request struct {", "type Request struct {" + field},
-			{"type Answer struct {", "type Answer struct {" + field},
-			{"type Hello struct {", "type Hello struct {" + field},
-		},
-		cluster + "protocol/query.go":      {{"type Condition struct {", "type Condition struct {" + field}},
-		"broker/internal/remote/remote.go": {{"type Result struct {", "type Result struct {" + field}},
-		"broker/message/remote.go": {
-			{"type call struct {", "type call struct {" + field},
-			{"type polled struct {", "type polled struct {" + field},
-		},
-		cluster + "state/state.go": {{"type Metadata struct {", "type Metadata struct {" + field}},
-		cluster + "state/session.go": {
-			{"s.Opened++", fmt.Sprintf("s.Opened++\nif level > %d { s.Probe += \"opened\" }", level)},
-		},
+		levelFile:                     {{fmt.Sprint("Latest Level = ", level), fmt.Sprint("Latest Level = ", level+1)}},
 		internal + "base/send.go":     {{"type Sent struct {", "type Sent struct {" + field}},
 		internal + "protocol/call.go": {{"Op string //", "Op string" + field + " //"}}, // Op must stay the first field
 		internal + "protocol/operation.go": {

@@ -51,7 +51,7 @@ var (
 	StartSendMany = define(4, "start_send_many", Flows, sendManyEffect)
 	StopSend      = define(1, "stop_send", Releases, always(remote.Changed))
 	ExpireSends   = define(5, "expire_sends", Changes, always(remote.Nothing)) // does only what every change does first
-	Overfill      = define(8, "overfill", Changes, always(remote.Changed))
+	Overfill      = define(8, "overfill", Changes, always(remote.Changed)).through(8)
 	Cancel        = define(5, "cancel", Flows, ifTrue(remote.Changed))
 	SetIDWindow   = define(5, "set_id_window", Changes, idWindowEffect)
 
