@@ -3,8 +3,6 @@
 package released_test
 
 import (
-	"path/filepath"
-
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/natstest"
