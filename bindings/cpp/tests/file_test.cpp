@@ -196,10 +196,10 @@ TEST_F(File, ADestructorPrintsThatTheFileIsGone) {
 }
 #endif
 
-/// Prints the worst problem of a new file when it is destroyed.
-struct ProblemAtExit {
-    ~ProblemAtExit() {
-        std::cerr << "problem: " << EventBroker::at(path).problems().at(0).kind;
+/// Prints the failed attempts of a new file's group when it is destroyed.
+struct FailuresAtExit {
+    ~FailuresAtExit() {
+        std::cerr << "failed: " << EventBroker::at(path).inspect("t").groups.at(0).failed;
         std::filesystem::remove_all(folder);
     }
 
@@ -207,12 +207,12 @@ struct ProblemAtExit {
     const std::string path = folder + "/broker";
 };
 
-[[noreturn]] void end_three_workers() {
-    static const ProblemAtExit file;
+[[noreturn]] void end_four_workers() {
+    static const FailuresAtExit file;
     static EventBroker broker = EventBroker::at(file.path);
     broker.create("t", 1);
     broker.send("t", "bad");
-    for (int i = 0; i < 2; i++) {
+    for (int i = 0; i < 3; i++) {
         EventBroker other = EventBroker::at(file.path);
         auto records = other.consume("t", "g");
         (void)records.begin();
@@ -223,9 +223,9 @@ struct ProblemAtExit {
     }
 }
 
-TEST(FileAtExit, NamesARecordThatEndsLoopsAndAHandlersProcess) {
+TEST(FileAtExit, CountsTheReturnsOfLoopsAndOfAHandlersProcess) {
     GTEST_FLAG_SET(death_test_style, "threadsafe"); // with exec(), because the library does not survive a fork
-    EXPECT_EXIT(end_three_workers(), testing::ExitedWithCode(0), "problem: stuck");
+    EXPECT_EXIT(end_four_workers(), testing::ExitedWithCode(0), "failed: 1");
 }
 
 } // namespace

@@ -109,24 +109,17 @@ def test_a_full_pipeline_ends_at_sigterm(home: str, form: str, tmp_path: Path) -
     ("home", "end"),
     [("file", "exit"), ("file", "caught"), pytest.param("cluster", "exit", marks=pytest.mark.slow)],
 )
-def test_a_record_that_ends_each_loop_is_named(home: str, end: str, tmp_path: Path) -> None:
+def test_a_record_that_ends_each_loop_fails(home: str, end: str, tmp_path: Path) -> None:
     with new_home(home, tmp_path) as address, EventBroker.at(address) as broker:
         broker.create("jobs", groups=["g"])
         broker.send_many("jobs", ["bad"] + ["good"] * 20)
         for _ in range(3):
-            assert [p.kind for p in broker.problems()] == ["no_members"]
             assert start(LOOP, address, end).stderr == ""
-        command = f"eventbroker reject {address} jobs g --partition 0 --offset 0"
-        stuck = broker.problems()[0]
-        assert stuck.record
-        assert (stuck.kind, stuck.record.record.payload) == ("stuck", "bad")
-        assert command in stuck.advice
-        assert command in start(LOOP, address, end).stderr
+        assert "has used up its three free returns" in start(LOOP, address, end).stderr
 
-        assert broker.reject("jobs", "g", 0, 0)
         start(LOOP, address, end)
         [group] = broker.inspect("jobs").groups
-        assert (group.acknowledged, group.failed, group.dead_letters) == (20, 0, 1)
+        assert (group.acknowledged, group.failed, group.dead_letters) == (20, 1, 0)
 
 
 def test_the_others_run_together_when_the_killer_is_found(tmp_path: Path) -> None:

@@ -1,0 +1,31 @@
+package file
+
+import (
+	"context"
+	"path/filepath"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker/event"
+)
+
+// SV-39. A replay skips the payloads of most calls, but a release may make a dead letter of a record in a block.
+func TestReturns_MakeTheSameDeadLetterInEachConnection(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "broker.db")
+	sender := openTuned(t, path, Options{}, newTuning())
+	must(sender.Create("t", 1))
+	must(sender.Publish("t", 0, "stored"))
+	require.NoError(t, sender.Close())
+
+	worker, other := openTuned(t, path, Options{}, newTuning()), openTuned(t, path, Options{}, newTuning())
+	s := must(worker.Serve("t", "g", func(_ context.Context, r *event.HeldRecord) error {
+		r.Release(0)
+		return nil
+	}, event.ServeOptions{MaxAttempts: 1}))
+	require.NoError(t, s.Drain(t.Context()))
+	letters := must(other.Failures("t", "g"))
+	require.Len(t, letters, 1)
+	assert.Equal(t, "stored", letters[0].Record.Payload)
+}
