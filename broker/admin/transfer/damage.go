@@ -33,7 +33,7 @@ type (
 // The kinds of losses.
 const (
 	LostRecords     = remote.LostRecords     // exactly those with the Offsets
-	LostHistory     = remote.LostHistory     // likewise, but all groups had settled them
+	LostHistory     = remote.LostHistory     // likewise, but all groups had read them
 	LostHeldBack    = remote.LostHeldBack    // records of one key that are among the Offsets
 	LostIDs         = remote.LostIDs         // at most this many; a record with such an id is no duplicate
 	LostDelayed     = remote.LostDelayed     // records that are due within a period

@@ -105,7 +105,7 @@ type LossKind string
 // The kinds of losses.
 const (
 	LostRecords     LossKind = "records"      // exactly those with the Offsets
-	LostHistory     LossKind = "history"      // likewise, but all groups had settled them
+	LostHistory     LossKind = "history"      // likewise, but all groups had read them
 	LostHeldBack    LossKind = "held_back"    // records of one key that are among the Offsets
 	LostDelayed     LossKind = "delayed"      // records that are due within a period
 	LostDeadLetters LossKind = "dead_letters" // including those that were being redelivered

@@ -245,7 +245,7 @@ broker/event/internal/core:
     history.isLargerThan: {survivors: 1, why: no two topics have the same name}
     Broker.SetPaused: {survivors: 2, why: "any time above 0 will do; gap: a hand-over during a pause"}
     Broker.RetryNow: {survivors: 2, why: only needless wake-ups}
-    partition.offsetAt: {survivors: 2, why: "only saves time; gap: the entry that is blamed for a damaged block"}
+    partition.search: {survivors: 2, why: "only saves time; gap: the entry that is blamed for a damaged block"}
     Broker.Snapshot: {survivors: 3, why: "a move by 0 only takes time; gap: an error of 1 ms, and a broker that closes during a backup after the clock was set"}
     keyState.removePending: {survivors: 1, why: "gap: that a file or a cluster tells the holder of a rejected record at once"}
     partition.trimAfterHead: {survivors: 2, why: a needless trim only takes time}

@@ -154,8 +154,11 @@ func (c *counter) addHistory(t *topicReader) error {
 			if found.Bytes != p.Bytes || found.Latest > p.Latest {
 				return damaged(fmt.Errorf("topic %q: partition %d: %w", t.name, i, malformed("history")))
 			}
-			c.counts.History += p.End - first
-			c.counts.HistoryBytes += p.Bytes
+			// The windows count the unsettled records that a topic keeps only for new groups (EX-62).
+			if t.topic.History.HasLimit() || p.End <= t.earliest(i)-t.unsettled(i) {
+				c.counts.History += p.End - first
+				c.counts.HistoryBytes += p.Bytes
+			}
 			first = p.End
 		}
 	}
