@@ -3,6 +3,7 @@ package file
 import (
 	"context"
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"os"
 	"slices"
@@ -143,7 +144,9 @@ func checkSightings(t *testing.T, b *event.Broker, seen []sighting, crash int) {
 		}
 	}
 	for _, s := range seen {
-		if s.ops <= crash {
+		if s.ops <= crash && s.offset == event.Delayed { // it was sent behind a due record
+			require.Contains(t, slices.Collect(maps.Values(stored)), s.payload)
+		} else if s.ops <= crash {
 			require.Less(t, s.offset, end, "handled: %t", s.isHandled)
 			require.Equal(t, s.payload, stored[s.offset], "offset %d", s.offset)
 		}

@@ -92,7 +92,7 @@ func TestDamage_OfABlockThatTheJournalHasRead(t *testing.T) {
 
 			late, lateClient := connect(t, path, test.options, longJournal())
 			for _, topic := range []string{"t", "other"} {
-				assert.Equal(t, must(worker.Inspect(topic)), must(late.Inspect(topic)))
+				assert.Equal(t, must(worker.Describe(topic)), must(late.Describe(topic)))
 			}
 			kill(late, lateClient)
 			kill(worker, c)

@@ -30,8 +30,8 @@ func (c *client) upgrade() error {
 		err = c.writeUpgraded(true)
 	}
 	if errors.Is(err, broker.ErrDiskFull) {
-		return fmt.Errorf("%w; this version must upgrade the file, so free some space, or drain it with the old version",
-			err)
+		const hint = "this version must upgrade the file, so free some space, or drain it with the old version"
+		return fmt.Errorf("%w; %s", err, hint)
 	}
 	if err != nil {
 		return err

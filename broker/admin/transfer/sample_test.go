@@ -156,6 +156,9 @@ func TestRecordSample(t *testing.T) {
 	codectest.WriteSample(t, name+".txt", []byte(answersOf(open(t, source), codec.Latest)))
 }
 
+// newTicket matches the offset of a new record, which is higher if the send publishes a due record first.
+var newTicket = regexp.MustCompile(`(?m)^(ticket forgotten) \d+ false$`)
+
 // MV-05
 func TestSamples_StayReadable(t *testing.T) {
 	for _, path := range append(codectest.Samples(t, "*.backup"), firstSample.Path) {
@@ -167,6 +170,9 @@ func TestSamples_StayReadable(t *testing.T) {
 		bubble.Test(t, func(t *testing.T) {
 			time.Sleep(time.Until(content.Time) + time.Minute) // with the real clock, ids and the history would expire
 			got := answersOf(open(t, copyTo(t, Home{Path: path}, newFile(t), Changes{WithoutMessages: true})), level)
+			if level < codec.DueFirst {
+				want, got = newTicket.ReplaceAllString(want, "$1"), newTicket.ReplaceAllString(got, "$1")
+			}
 			if level < codec.Progress { // those rules deliver redeliveries in another order
 				assert.ElementsMatch(t, strings.Split(want, "\n"), strings.Split(got, "\n"), path)
 			} else {
