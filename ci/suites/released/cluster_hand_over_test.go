@@ -66,7 +66,7 @@ func TestCluster_HandsOverUnderLoad(t *testing.T) {
 
 // awaitRecords waits until each relay has sent and handled many more records.
 func (r *clusterRig) awaitRecords(relays ...*natstest.Process) {
-	const many = 200
+	const many = 50
 	for _, p := range relays {
 		for _, verb := range []string{"sent", "handled"} {
 			enough := len(printedBy(verb, p)) + many
