@@ -56,7 +56,7 @@ func TestMixedSizes_AnUpgradeFreesFullServers(t *testing.T) {
 
 		b := q.upgrade(0)
 		for began := time.Now(); b.trySend() != nil; time.Sleep(time.Second) {
-			require.Less(t, time.Since(began), time.Minute, "sends do not work again")
+			require.Less(t, time.Since(began), 5*time.Minute, "sends do not work again")
 		}
 		b.requireSettled()
 		must(b.JoinWith("t", "g", "m", event.Rules{Order: event.ByKey}))

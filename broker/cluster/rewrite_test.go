@@ -41,6 +41,7 @@ func (q *quota) newBacklogger(maxBytes int64, size int) *backlogger {
 	q.t.Cleanup(func() { _ = b.Close() })
 	b.options = func(int) event.SendOptions { return event.SendOptions{} }
 	must(b.Create("t", 1))
+	must(b.Retain("t", event.Retention{MaxBytes: 1})) // otherwise the log would stay behind a failing record (EX-62)
 	must(b.JoinWith("t", "g", "m", event.Rules{Order: event.ByKey, Backoff: time.Hour, MaxBackoff: time.Hour}))
 	return b
 }
@@ -339,7 +340,9 @@ func TestRewrite_PassesLostPages(t *testing.T) {
 		q.restartAll()
 		b := q.upgrade(sent)
 		b.requireSettled()
-		assert.Less(t, q.blockBytes(), before/3)
+		status := must(b.Inspect("t"))
+		log := (int64(sent) - status.History.Oldest[0]) * int64(b.size) // the exempt records stay (EX-49)
+		assert.Less(t, q.blockBytes()-log, (before-log)/3)
 		b.send(1000)
 	})
 }

@@ -61,6 +61,10 @@ func (w Writer) holdBackSome(topic string) {
 		heads = w.take(topic)
 	}
 	w.settle(topic, heads, failEvery(1))
+	// The log keeps as many of its last records as the window has, and an entry would prefer that copy.
+	later := make([]event.ProducerRecord, 4*keys)
+	w.check(w.Broker.SendMany(w.T.Context(), topic, later, event.SendManyOptions{}))
+	w.settle(topic, w.take(topic), func(int64) event.Outcome { return event.Ack })
 }
 
 func (w Writer) discardMost(topic string) {
@@ -104,6 +108,7 @@ func (w Writer) forgetMostIDs(topic string) {
 // fill creates a topic whose records are in blocks. It gives each record its payload.
 func (w Writer) fill(topic string, count int, record func(n int) event.ProducerRecord) {
 	w.check(w.Broker.Create(topic, 1))
+	w.check(w.Broker.Retain(topic, event.Retention{MaxBytes: 1})) // otherwise the log stays behind a failing record
 	w.check(w.Broker.JoinWith(topic, "work", "m", event.Rules{Order: event.ByKey, Backoff: time.Hour}))
 	records := make([]event.ProducerRecord, count)
 	for n := range records {
