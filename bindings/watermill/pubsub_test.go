@@ -3,7 +3,6 @@ package ebwatermill_test
 import (
 	"context"
 	"path/filepath"
-	"runtime"
 	"slices"
 	"strings"
 	"testing"
