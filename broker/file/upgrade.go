@@ -71,6 +71,6 @@ func (l *localState) raise() {
 
 // olderError is for a file of an old level that this connection must not upgrade.
 func (c *client) olderError() error {
-	return fmt.Errorf("%w: %q is used by an older version of the library; stop all its processes, "+
-		"and then start the new version", broker.ErrInUse, c.path)
+	const reason = " is used by an older version of the library; stop all its processes, and then start the new version"
+	return fmt.Errorf("%w: %q%s", broker.ErrInUse, c.path, reason)
 }

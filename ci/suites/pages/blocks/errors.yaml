@@ -290,7 +290,7 @@ broker/docs/troubleshooting.md:
       END
       ./app
   - starts: … does not exist
-    source: broker/file/open.go broker/internal/osfile/path.go broker/file/closed_file.go broker/file/lock_file.go broker/file/errors.go
+    source: broker/file/open.go broker/internal/osfile/path.go broker/file/closed_file.go broker/file/lock_file.go broker/file/errors.go broker/file/upgrade.go
   - starts: 'ValueError: invalid argument: capacity: is'
     fails: |
       py 'from eventbroker import EventBroker as B; B.at("orders.db").close(); B.at("orders.db", capacity=1000)'
