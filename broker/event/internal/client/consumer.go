@@ -56,12 +56,13 @@ func (n *Connection) newConsumer(member base.Member) *Consumer {
 
 // JoinNew adds a member whose name is not in the group yet. From then on, the consumer stands only for this member.
 // Call it before any other method.
-func (c *Consumer) JoinNew(ctx context.Context, rules *base.Rules) (added base.Added, err error) {
+func (c *Consumer) JoinNew(ctx context.Context, rules *base.Rules) (added base.AddedMember, err error) {
 	if err := base.CheckOrder(rules.Order); err != nil { // keeps a long text out of the log
 		return added, err
 	}
 	c.member.Rules = rules
-	added, err = AskUntil[base.Added](ctx, c.Connection, protocol.JoinWith, c.named(protocol.Call{Process: c.Connection.process}))
+	call := c.named(protocol.Call{Process: c.Connection.process})
+	added, err = AskUntil[base.AddedMember](ctx, c.Connection, protocol.JoinWith, call)
 	c.member.Joined = added.Joined
 	c.hasUnlogged.Store(added.HasUnlogged)
 	return added, err
@@ -81,8 +82,8 @@ func (c *Consumer) named(call protocol.Call) protocol.Call {
 }
 
 // Join adds the member, unless the topic has more partitions than room.
-func (c *Consumer) Join(room int) (base.Joined, error) {
-	joined, err := Ask[base.Joined](c.Connection, protocol.Join, c.named(protocol.Call{Room: room}))
+func (c *Consumer) Join(room int) (base.Assignment, error) {
+	joined, err := Ask[base.Assignment](c.Connection, protocol.Join, c.named(protocol.Call{Room: room}))
 	if err == nil && joined.Items == nil {
 		joined.Items = []int{}
 	}

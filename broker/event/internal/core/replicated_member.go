@@ -9,11 +9,11 @@ import (
 )
 
 // Join is [Consumer.Join], and claims the member for the session.
-func (r *Replicated) Join(m base.Member, room int) (base.Joined, error) {
+func (r *Replicated) Join(m base.Member, room int) (base.Assignment, error) {
 	isNew := !r.isNameTaken(m)
 	c, err := r.Broker.Consumer(m.Topic, m.Group, m.Name)
 	if err != nil {
-		return base.Joined{}, err
+		return base.Assignment{}, err
 	}
 	joined, err := c.Join(room)
 	if err == nil && joined.Need <= room {
@@ -23,18 +23,18 @@ func (r *Replicated) Join(m base.Member, room int) (base.Joined, error) {
 }
 
 // JoinNew is [Consumer.JoinNew], and claims the member for the session.
-func (r *Replicated) JoinNew(m base.Member, rules *base.Rules) (base.Added, error) {
+func (r *Replicated) JoinNew(m base.Member, rules *base.Rules) (base.AddedMember, error) {
 	c, err := r.Broker.Consumer(m.Topic, m.Group, m.Name)
 	if err != nil {
-		return base.Added{}, err
+		return base.AddedMember{}, err
 	}
 	if r.isNameTaken(m) && !r.isFile() {
 		const format = "%s is already in the group %s; if its process has crashed, wait until its lease ends"
-		return base.Added{}, c.memberError(format)
+		return base.AddedMember{}, c.memberError(format)
 	}
 	added, err := c.JoinNew(rules)
 	if err != nil {
-		return base.Added{}, err
+		return base.AddedMember{}, err
 	}
 	r.claimMember(m, true)
 	added.Joined = r.number

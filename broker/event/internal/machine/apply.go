@@ -193,7 +193,7 @@ func (m *stateMachine) apply(op *protocol.Operation, direct *protocol.Direct) (_
 	return nil, cmp.Or[error](err, remote.ErrMalformed)
 }
 
-func (m *stateMachine) joinNew(c *protocol.Call, rules *base.Rules) (base.Added, error) {
+func (m *stateMachine) joinNew(c *protocol.Call, rules *base.Rules) (base.AddedMember, error) {
 	added, err := m.core.JoinNew(c.NamedMember(), rules)
 	if err == nil {
 		m.undo = undo{op: protocol.Leave, topic: c.Topic, group: c.Group, member: c.Member, joined: added.Joined}
