@@ -12,9 +12,9 @@ cases:
       - {call: [publish_many, t, [[2, a], [2, b]]], returns: [0, 1]}
       - {call: [send, t, {hex: ff00}, {time: 1700000000123, key: {hex: fe}, headers: [[b, {hex: "80"}], [a, v]], partition: 2, id: a, timeout: 8000}], returns: {partition: 2, offset: 2}}
       - {call: [peek, t, "", 2, 2, 9], returns: [{topic: t, partition: 2, offset: 2, payload: {hex: ff00}, attempt: 0, delivery: 0, attributes: {time: 1700000000123, key: {hex: fe}, headers: [[b, {hex: "80"}], [a, v]], id: a}}]}
-      - {call: [send, t, c, {time: 5, partition: 1, id: b, not_before: 1800000000456, timeout: 8000}], returns: {partition: 1, offset: -2}}
-      - {call: [send, t, d, {time: 5, partition: 1, id: b, not_before: 1800000000456, latest: false, timeout: 8000}], returns: {partition: 1, offset: -2, duplicate: true}}
-      - {call: [delayed, t, 0, 0, 9], returns: [{record: {topic: t, partition: 1, offset: -2, payload: c, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: [], id: b}}, due: 1800000000456, sequence: 1}]}
+      - {call: [send, t, c, {time: 5, partition: 1, id: b, not_before: 18000000000456, timeout: 8000}], returns: {partition: 1, offset: -2}}
+      - {call: [send, t, d, {time: 5, partition: 1, id: b, not_before: 18000000000456, latest: false, timeout: 8000}], returns: {partition: 1, offset: -2, duplicate: true}}
+      - {call: [delayed, t, 0, 0, 9], returns: [{record: {topic: t, partition: 1, offset: -2, payload: c, attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: [], id: b}}, due: 18000000000456, sequence: 1}]}
 
   - id: send-many-with-a-timeout-keeps-the-whole-record
     spec: [EX-33, OP-01]

@@ -267,9 +267,9 @@ cases:
       - {call: [create, t, 4], returns: true}
       - {call: [send, t, a, {time: 1700000000123, key: "kö", headers: [[b, "1"], [a, "é"]], partition: 3, not_before: 253402300799999, id: "order-ß7"}], returns: {partition: 3, offset: -2}}
       - {call: [send, t, b, {time: 0, partition: 2, not_before: 253402300799999}], returns: {partition: 2, offset: -2}}
-      - {call: [send, t, "", {time: 5, partition: 1, not_before: 1800000000456, id: x}], returns: {partition: 1, offset: -2}}
-      - {call: [delayed, t, 0, 0, 1000], returns: [{record: {topic: t, partition: 1, offset: -2, payload: "", attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: [], id: x}}, due: 1800000000456, sequence: 3}, {record: {topic: t, partition: 3, offset: -2, payload: a, attempt: 0, delivery: 0, attributes: {time: 1700000000123, key: "kö", headers: [[b, "1"], [a, "é"]], id: "order-ß7"}}, due: 253402300799999, sequence: 1}, {record: {topic: t, partition: 2, offset: -2, payload: b, attempt: 0, delivery: 0, attributes: {time: 0, key: "", headers: []}}, due: 253402300799999, sequence: 2}]}
-      - {call: [delayed, t, 1800000000456, 3, 1], returns: [{record: {topic: t, partition: 3, offset: -2, payload: a, attempt: 0, delivery: 0, attributes: {time: 1700000000123, key: "kö", headers: [[b, "1"], [a, "é"]], id: "order-ß7"}}, due: 253402300799999, sequence: 1}]}
+      - {call: [send, t, "", {time: 5, partition: 1, not_before: 18000000000456, id: x}], returns: {partition: 1, offset: -2}}
+      - {call: [delayed, t, 0, 0, 1000], returns: [{record: {topic: t, partition: 1, offset: -2, payload: "", attempt: 0, delivery: 0, attributes: {time: 5, key: "", headers: [], id: x}}, due: 18000000000456, sequence: 3}, {record: {topic: t, partition: 3, offset: -2, payload: a, attempt: 0, delivery: 0, attributes: {time: 1700000000123, key: "kö", headers: [[b, "1"], [a, "é"]], id: "order-ß7"}}, due: 253402300799999, sequence: 1}, {record: {topic: t, partition: 2, offset: -2, payload: b, attempt: 0, delivery: 0, attributes: {time: 0, key: "", headers: []}}, due: 253402300799999, sequence: 2}]}
+      - {call: [delayed, t, 18000000000456, 3, 1], returns: [{record: {topic: t, partition: 3, offset: -2, payload: a, attempt: 0, delivery: 0, attributes: {time: 1700000000123, key: "kö", headers: [[b, "1"], [a, "é"]], id: "order-ß7"}}, due: 253402300799999, sequence: 1}]}
 
   - id: delayed-returns-the-whole-binary-record
     spec: [EX-41, OP-01]

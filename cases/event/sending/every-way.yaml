@@ -50,8 +50,8 @@ cases:
     steps:
       - {call: [create, t, 4], returns: true}
       - {call: [publish_many, t, [[2, a], [2, b]]], returns: [0, 1]}
-      - {call: [send_many, t, [{payload: {hex: ff00}, time: 1700000000123, key: {hex: fe}, headers: [[b, {hex: "80"}], [a, v]], partition: 2, not_before: 1800000000456}, {payload: c, time: 5, partition: 2}, {payload: d, time: 5, partition: 1, not_before: 1800000000457}], {timeout: 8000}], returns: [{partition: 2, offset: -2}, {partition: 2, offset: 2}, {partition: 1, offset: -2}]}
-      - {call: [delayed, t, 0, 0, 1], returns: [{record: {topic: t, partition: 2, offset: -2, payload: {hex: ff00}, attempt: 0, delivery: 0, attributes: {time: 1700000000123, key: {hex: fe}, headers: [[b, {hex: "80"}], [a, v]]}}, due: 1800000000456, sequence: 1}]}
+      - {call: [send_many, t, [{payload: {hex: ff00}, time: 1700000000123, key: {hex: fe}, headers: [[b, {hex: "80"}], [a, v]], partition: 2, not_before: 18000000000456}, {payload: c, time: 5, partition: 2}, {payload: d, time: 5, partition: 1, not_before: 18000000000457}], {timeout: 8000}], returns: [{partition: 2, offset: -2}, {partition: 2, offset: 2}, {partition: 1, offset: -2}]}
+      - {call: [delayed, t, 0, 0, 1], returns: [{record: {topic: t, partition: 2, offset: -2, payload: {hex: ff00}, attempt: 0, delivery: 0, attributes: {time: 1700000000123, key: {hex: fe}, headers: [[b, {hex: "80"}], [a, v]]}}, due: 18000000000456, sequence: 1}]}
 
   - id: batch-with-ids-with-a-timeout-keeps-the-whole-record
     spec: [EX-40, EX-41, OP-01]
@@ -59,10 +59,10 @@ cases:
     new: [9, {binary: true}]
     steps:
       - {call: [create, t, 4], returns: true}
-      - {call: [send_many, t, [{payload: a, time: 5, partition: 2, id: a, not_before: 1800000000456}], {timeout: 8000}], returns: [{partition: 2, offset: -2}]}
-      - {call: [send_many, t, [{payload: b, time: 5, partition: 2, id: a, not_before: 1800000000456, latest: false}], {timeout: 8000}], returns: [{partition: 2, offset: -2, duplicate: true}]}
-      - {call: [send_many, t, [{payload: {hex: ff00}, time: 1700000000123, key: {hex: fe}, headers: [[b, {hex: "80"}], [a, v]], partition: 2, id: a, not_before: 1800000000457, latest: true}], {timeout: 8000}], returns: [{partition: 2, offset: -2}]}
-      - {call: [delayed, t, 0, 0, 9], returns: [{record: {topic: t, partition: 2, offset: -2, payload: {hex: ff00}, attempt: 0, delivery: 0, attributes: {time: 1700000000123, key: {hex: fe}, headers: [[b, {hex: "80"}], [a, v]], id: a}}, due: 1800000000457, sequence: 1}]}
+      - {call: [send_many, t, [{payload: a, time: 5, partition: 2, id: a, not_before: 18000000000456}], {timeout: 8000}], returns: [{partition: 2, offset: -2}]}
+      - {call: [send_many, t, [{payload: b, time: 5, partition: 2, id: a, not_before: 18000000000456, latest: false}], {timeout: 8000}], returns: [{partition: 2, offset: -2, duplicate: true}]}
+      - {call: [send_many, t, [{payload: {hex: ff00}, time: 1700000000123, key: {hex: fe}, headers: [[b, {hex: "80"}], [a, v]], partition: 2, id: a, not_before: 18000000000457, latest: true}], {timeout: 8000}], returns: [{partition: 2, offset: -2}]}
+      - {call: [delayed, t, 0, 0, 9], returns: [{record: {topic: t, partition: 2, offset: -2, payload: {hex: ff00}, attempt: 0, delivery: 0, attributes: {time: 1700000000123, key: {hex: fe}, headers: [[b, {hex: "80"}], [a, v]], id: a}}, due: 18000000000457, sequence: 1}]}
 
   - id: delayed-batch-without-a-timeout-keeps-the-whole-record
     spec: [EX-40, EX-41, OP-01]
@@ -71,8 +71,8 @@ cases:
     steps:
       - {call: [create, t, 4], returns: true}
       - {call: [publish_many, t, [[2, a], [2, b]]], returns: [0, 1]}
-      - {call: [send_many, t, [{payload: {hex: ff00}, time: 1700000000123, key: {hex: fe}, headers: [[b, {hex: "80"}], [a, v]], partition: 2, not_before: 1800000000456}, {payload: c, time: 5, partition: 2}, {payload: d, time: 5, partition: 1, not_before: 1800000000457}], {timeout: 0}], returns: [{partition: 2, offset: -2}, {partition: 2, offset: 2}, {partition: 1, offset: -2}]}
-      - {call: [delayed, t, 0, 0, 1], returns: [{record: {topic: t, partition: 2, offset: -2, payload: {hex: ff00}, attempt: 0, delivery: 0, attributes: {time: 1700000000123, key: {hex: fe}, headers: [[b, {hex: "80"}], [a, v]]}}, due: 1800000000456, sequence: 1}]}
+      - {call: [send_many, t, [{payload: {hex: ff00}, time: 1700000000123, key: {hex: fe}, headers: [[b, {hex: "80"}], [a, v]], partition: 2, not_before: 18000000000456}, {payload: c, time: 5, partition: 2}, {payload: d, time: 5, partition: 1, not_before: 18000000000457}], {timeout: 0}], returns: [{partition: 2, offset: -2}, {partition: 2, offset: 2}, {partition: 1, offset: -2}]}
+      - {call: [delayed, t, 0, 0, 1], returns: [{record: {topic: t, partition: 2, offset: -2, payload: {hex: ff00}, attempt: 0, delivery: 0, attributes: {time: 1700000000123, key: {hex: fe}, headers: [[b, {hex: "80"}], [a, v]]}}, due: 18000000000456, sequence: 1}]}
 
   - id: batch-with-ids-without-a-timeout-keeps-the-whole-record
     spec: [EX-40, EX-41, OP-01]
@@ -80,10 +80,10 @@ cases:
     new: [9, {binary: true}]
     steps:
       - {call: [create, t, 4], returns: true}
-      - {call: [send_many, t, [{payload: a, time: 5, partition: 2, id: a, not_before: 1800000000456}], {timeout: 0}], returns: [{partition: 2, offset: -2}]}
-      - {call: [send_many, t, [{payload: b, time: 5, partition: 2, id: a, not_before: 1800000000456, latest: false}], {timeout: 0}], returns: [{partition: 2, offset: -2, duplicate: true}]}
-      - {call: [send_many, t, [{payload: {hex: ff00}, time: 1700000000123, key: {hex: fe}, headers: [[b, {hex: "80"}], [a, v]], partition: 2, id: a, not_before: 1800000000457, latest: true}], {timeout: 0}], returns: [{partition: 2, offset: -2}]}
-      - {call: [delayed, t, 0, 0, 9], returns: [{record: {topic: t, partition: 2, offset: -2, payload: {hex: ff00}, attempt: 0, delivery: 0, attributes: {time: 1700000000123, key: {hex: fe}, headers: [[b, {hex: "80"}], [a, v]], id: a}}, due: 1800000000457, sequence: 1}]}
+      - {call: [send_many, t, [{payload: a, time: 5, partition: 2, id: a, not_before: 18000000000456}], {timeout: 0}], returns: [{partition: 2, offset: -2}]}
+      - {call: [send_many, t, [{payload: b, time: 5, partition: 2, id: a, not_before: 18000000000456, latest: false}], {timeout: 0}], returns: [{partition: 2, offset: -2, duplicate: true}]}
+      - {call: [send_many, t, [{payload: {hex: ff00}, time: 1700000000123, key: {hex: fe}, headers: [[b, {hex: "80"}], [a, v]], partition: 2, id: a, not_before: 18000000000457, latest: true}], {timeout: 0}], returns: [{partition: 2, offset: -2}]}
+      - {call: [delayed, t, 0, 0, 9], returns: [{record: {topic: t, partition: 2, offset: -2, payload: {hex: ff00}, attempt: 0, delivery: 0, attributes: {time: 1700000000123, key: {hex: fe}, headers: [[b, {hex: "80"}], [a, v]], id: a}}, due: 18000000000457, sequence: 1}]}
 
   - id: next-with-a-timeout-keeps-the-whole-record
     spec: [EX-12, EX-19, EX-35, OP-01]
