@@ -50,7 +50,12 @@ func TestMixedSizes_ShortRecordsDoNotKeepThePagesOfLongOnes(t *testing.T) {
 func TestMixedSizes_AnUpgradeFreesFullServers(t *testing.T) {
 	withMixedSizes(t, []string{"discard", "cancel"}, func(t *testing.T, q *quota, removal string) {
 		old := q.newOldBacklogger()
-		short, err := old.removeLongRecords(removal)
+		q.limit.Store(1 << 30) // a burst could leave no room for a snapshot, and no rewrite helps then
+		short := must(old.removeLongRecords(removal))
+		q.awaitQuiet()
+		require.Greater(t, q.blockBytes(), mixedQuota)
+		q.limit.Store(q.used() + 32<<10)
+		err := insist(func() error { return errorOf(old.Publish("t", 0, strings.Repeat("y", 64<<10))) })
 		require.ErrorIs(t, err, broker.ErrDiskFull)
 		require.NoError(t, old.Close())
 
