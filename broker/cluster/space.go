@@ -64,6 +64,8 @@ type spaceManager struct {
 	retryAt  time.Time // of the next attempt to find space
 	shortage shortage  // zero unless the last attempt to resume has failed
 
+	refusedPages int64 // the bytes in the new pages of the last checkpoint that has not fitted
+
 	// mu guards the rest.
 	mustList   bool                  // another replica may have changed the reserve, so its pages must be listed again
 	wasRefused bool                  // the servers have refused a write since the reserve was last halved
@@ -181,7 +183,8 @@ func (m *spaceManager) makeSpaceFor(
 	isCovered := !isFull && m.role.ownsReserve && spaceOf(pinned)+int64(m.state.PagedSize) <= v.size.Load()
 	// Later snapshots on full servers replace older ones, and a wait before each would keep sends from resuming.
 	isAmongFirstTwo := isFull && m.pager.index.Older.Through < cmp.Or(m.state.FullAt, m.state.Position)
-	mustWait := m.isTooLarge && time.Now().Before(m.retryAt)
+	// Workers fill the log meanwhile, so a checkpoint that has become much smaller must not wait.
+	mustWait := m.isTooLarge && time.Now().Before(m.retryAt) && spaceOf(pinned) >= m.refusedPages/2
 	m.mu.Unlock()
 	if isCovered || mustWait {
 		return isCovered, nil
@@ -203,6 +206,7 @@ func (m *spaceManager) makeSpaceFor(
 	m.mu.Lock()
 	m.isTooLarge = lacking > 0
 	if m.isTooLarge {
+		m.refusedPages = spaceOf(pinned)
 		m.faults.warn("the servers have no room for a snapshot; raise max_file or max_file_store", "lacking", lacking)
 		m.refuseSends()
 	}

@@ -81,7 +81,8 @@ func (u usage) needsFreeingCheckpoint(fullAt uint64, isTooLarge bool) bool {
 	pause := garbageDelay + time.Duration(u.blockList)*byteTime
 	switch {
 	case u.isUnstored: // the next one has its pages too, unless workers have finished them
-		return isTooLarge && u.age >= max(pause, spacePause)
+		fillsLog := u.entries >= u.wantedReserve()/4 // fast workers could use up the room before the pause ends
+		return isTooLarge && (u.age >= max(pause, spacePause) || fillsLog)
 	case u.table != nil && u.index.Newest != u.table.Snapshot: // the index is out of date
 		return false
 	}
