@@ -118,6 +118,13 @@ func (h *history) pauseSurplus() int64 {
 	return before - h.bytes
 }
 
+// dropPassed drops all records that every group has read, also the unsettled ones.
+func (h *history) dropPassed() {
+	for p := h.nextToDrop(false); p != nil; p = h.nextToDrop(false) {
+		h.count(-p.dropSegment())
+	}
+}
+
 // PauseSurpluses is pauseSurplus for all topics that have a surplus, because a cluster's servers are full (CL-14).
 func (r *Replicated) PauseSurpluses() (bytes int64) {
 	for _, h := range r.histories() {
