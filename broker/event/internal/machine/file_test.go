@@ -194,6 +194,9 @@ func TestFileMachine_AgreesWithOneThatNeverSaves(t *testing.T) {
 				frame := e
 				frame.LeavesOut = out.LeavesOut
 				frame.ReadCache = out.ReadCache
+				if out.Effect == remote.Counted {
+					frame.Call = out.CountCall
+				}
 				blocks.reads = 0
 				for i := 0; i < len(others) && out.Effect != remote.Nothing; i++ {
 					do(others[i], frame)
