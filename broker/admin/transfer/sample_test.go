@@ -156,8 +156,8 @@ func TestRecordSample(t *testing.T) {
 	codectest.WriteSample(t, name+".txt", []byte(answersOf(open(t, source), codec.Latest)))
 }
 
-// newTicket matches the offset of a new record, which is higher if the send publishes a due record first.
-var newTicket = regexp.MustCompile(`(?m)^(ticket forgotten) \d+ false$`)
+// drained matches a delivery of [drain].
+var drained = regexp.MustCompile(`(?m)^(\w+ \d+)/(\d+) attempt \d+ key ("[^"]*")`)
 
 // MV-05
 func TestSamples_StayReadable(t *testing.T) {
@@ -167,14 +167,15 @@ func TestSamples_StayReadable(t *testing.T) {
 		content := must(archive.Read(bytes.NewReader(data), codec.Latest))
 		want := codectest.ReadText(t, strings.TrimSuffix(path, "backup")+"txt")
 		want = namedReturns.ReplaceAllString(want, "")
+		if level < codec.DueFirst { // the send of this ticket first publishes a due record
+			want = strings.Replace(want, "ticket forgotten 5 false", "ticket forgotten 6 false", 1)
+		}
 		bubble.Test(t, func(t *testing.T) {
 			time.Sleep(time.Until(content.Time) + time.Minute) // with the real clock, ids and the history would expire
 			got := answersOf(open(t, copyTo(t, Home{Path: path}, newFile(t), Changes{WithoutMessages: true})), level)
-			if level < codec.DueFirst {
-				want, got = newTicket.ReplaceAllString(want, "$1"), newTicket.ReplaceAllString(got, "$1")
-			}
-			if level < codec.Progress { // those rules deliver redeliveries in another order
+			if level == codec.Archives { // the progress rules deliver their redeliveries in another order
 				assert.ElementsMatch(t, strings.Split(want, "\n"), strings.Split(got, "\n"), path)
+				codectest.CheckOrderOfKeys(t, drained, want, got)
 			} else {
 				assert.Equal(t, want, got, path)
 			}
