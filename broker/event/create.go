@@ -55,7 +55,7 @@ func missedWarning(m base.Missed) *notice.Entry {
 	return &notice.Entry{Level: slog.LevelWarn, Message: "a new group misses records", Attributes: []slog.Attr{
 		slog.String("topic", m.Topic), slog.String("group", m.Groups), slog.Int("records", m.Records),
 		slog.String("unsettled_in", m.Other),
-		slog.String("advice", "peek shows them in that group; the topic had no room to keep them for a new group"),
+		slog.String("advice", "peek shows them in that group; the topic could not keep them for a new group"),
 	}}
 }
 
