@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event"
 )
 
 func TestSend_WithAnID(t *testing.T) {
@@ -148,4 +149,17 @@ func TestCreate_SetsTheIDWindow(t *testing.T) {
 
 	ok(t, "create", f.home, "orders", "--id-window", "0", "--yes")
 	assert.Zero(t, f.status().IDs)
+}
+
+// EX-28
+func TestSend_QueuesBehindDueRecords(t *testing.T) {
+	f := newFixture(t, 1)
+	due := make([]event.ProducerRecord, 300)
+	for i := range due {
+		due[i].NotBefore = f.then
+	}
+	_, err := f.SendMany(t.Context(), "orders", due, event.SendManyOptions{})
+	require.NoError(t, err)
+	assert.Equal(t, "Sent 1 record to orders: partition 0, behind the delayed records that are due.\n",
+		ok(t, "send", f.home, "orders", "refund"))
 }

@@ -54,6 +54,8 @@ func (r *sendResult) describe(topic string, f *sendFlags) string {
 	switch {
 	case r.Sent > 0 && f.options.Delay > 0:
 		text += fmt.Sprintf(", delayed by %s", f.options.Delay)
+	case r.Sent == 1 && r.accepted == 1 && r.Offset == nil:
+		text += fmt.Sprintf(": partition %d, behind the delayed records that are due", *r.Partition)
 	case r.Sent == 1 && r.accepted == 1:
 		text += fmt.Sprintf(": partition %d, offset %d", *r.Partition, *r.Offset)
 	}
