@@ -104,3 +104,19 @@ cases:
       - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 600, payload: a}]}
       - {call: [ack, t, g, m, 0, 600], returns: true}
       - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 601, payload: b}]}
+
+  - id: past-not-before-does-not-overtake-a-queued-send
+    spec: [EX-28]
+    why: b was sent without a delay, so it stays ahead of c, as it would in the log
+    new: [2]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join, t, g, m], returns: [0]}
+      - {call: [publish, t, 0, first], returns: 0}
+      - {call: [send, t, a, {time: 5, key: ann, not_before: 100}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, b, {time: 5, key: ann}], returns: {partition: 0, offset: -2}}
+      - {call: [send, t, c, {time: 5, key: ann, not_before: 100}], returns: {partition: 0, offset: -2}}
+      - {call: [seek, t, g, 0, 2], returns: true}
+      - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 2, payload: b}]}
+      - {call: [ack, t, g, m, 0, 2], returns: true}
+      - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 3, payload: c}]}

@@ -29,6 +29,7 @@ func (t *EventTopic) copy() *EventTopic {
 		Partitions: make([]*EventPartition, len(t.Partitions)), Groups: make(map[string]*EventGroup, len(t.Groups)),
 		Turn: t.Turn, IDWindow: t.IDWindow, RecentIDs: maps.Clone(t.RecentIDs), Sequence: t.Sequence,
 		Retention: t.Retention, Entered: slices.Clone(t.Entered), IsCut: t.IsCut, Duplicates: t.Duplicates,
+		HasQueued: t.HasQueued,
 	}
 	for p, partition := range t.Partitions {
 		to.Partitions[p] = &EventPartition{
@@ -52,7 +53,7 @@ func (t *EventTopic) copy() *EventTopic {
 func (e *Event) Same(other Branching) bool {
 	return e.Deliveries == other.(*Event).Deliveries && maps.EqualFunc(e.Topics, other.(*Event).Topics, func(a, b *EventTopic) bool {
 		return a.Turn == b.Turn && a.IDWindow == b.IDWindow && a.Sequence == b.Sequence && a.Duplicates == b.Duplicates &&
-			a.Retention == b.Retention && slices.Equal(a.Entered, b.Entered) && a.IsCut == b.IsCut &&
+			a.Retention == b.Retention && slices.Equal(a.Entered, b.Entered) && a.IsCut == b.IsCut && a.HasQueued == b.HasQueued &&
 			maps.Equal(a.RecentIDs, b.RecentIDs) && slices.EqualFunc(a.Partitions, b.Partitions, samePartition) &&
 			maps.EqualFunc(a.Groups, b.Groups, sameEventGroup)
 	})

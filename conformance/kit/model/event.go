@@ -35,6 +35,7 @@ type EventTopic struct {
 	IDWindow  int64                   // in milliseconds (EX-36)
 	RecentIDs map[string]EventReceipt // the ids whose window has begun and is not over
 	Sequence  int64                   // of the last delayed record that was sent (EX-41)
+	HasQueued bool                    // a record has queued behind due records since the sequence began (EX-28)
 
 	Duplicates int64 // the records that were dropped as duplicates (EX-63)
 

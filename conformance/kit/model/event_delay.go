@@ -38,7 +38,10 @@ func (e *Event) hasRoomForDelayed(topic *EventTopic, partition int) bool {
 // delay adds a delayed record. The sequence begins again if it is the only one (EX-41).
 func (t *EventTopic) delay(partition int, record EventRecord) {
 	if !slices.ContainsFunc(t.Partitions, func(p *EventPartition) bool { return len(p.Delayed) > 0 }) {
-		t.Sequence = 0
+		t.Sequence, t.HasQueued = 0, false
+	}
+	if t.HasQueued {
+		record.Due = max(record.Due, Now)
 	}
 	t.enqueue(t.Partitions[partition], record)
 }

@@ -117,13 +117,15 @@ func (e *Event) send(c eventCall) (any, error) {
 
 // store publishes or delays the record of a send that has a partition.
 func (e *Event) store(t *EventTopic, c eventCall) EventReceipt {
-	if c.due == 0 && t.Partitions[c.partition].hasDue(Now) { // the records swap their places (EX-28)
+	isQueued := c.due == 0 && t.Partitions[c.partition].hasDue(Now)
+	if isQueued { // the records swap their places (EX-28)
 		e.publishDelayed(t, c.partition)
 		c.due = Now
 	}
 	e.evictHistory()
 	if c.due > 0 {
 		t.delay(c.partition, c.record())
+		t.HasQueued = t.HasQueued || isQueued
 		return delayedReceipt(c.partition)
 	}
 	return EventReceipt{Partition: c.partition, Offset: e.append(t, c.partition, c.record())}

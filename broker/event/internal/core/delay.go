@@ -19,6 +19,7 @@ type delays struct {
 	first       int64  // when the earliest record is due
 	last        int64  // number of the last record
 	series      int64  // see [stored.Delays]
+	hasQueued   bool   // see [stored.Delays]
 	blocked     uint64 // set of the partitions whose first record has found no room (EX-28)
 	quarantined uint64 // set of the partitions whose first record is in a damaged block
 

@@ -28,7 +28,7 @@ func (t *topicState) ensureDelays() *delays {
 // delay adds a delayed record to a partition that has room for it.
 func (t *topicState) delay(partition int, record stored.Record, id stored.IDHash, when timing) base.Receipt {
 	t.account.budget.evictHistory()
-	t.addDelayed(partition, record, id, when)
+	t.addDelayed(partition, record, id, t.behindQueued(when))
 	receipt := base.Receipt{Partition: partition, Offset: base.Delayed}
 	if !id.IsZero() {
 		t.ensureIDs()

@@ -16,6 +16,7 @@ import (
 //
 //   - Due records never make a send fail or wait, and a send that fails moves none.
 //   - Neither the log nor the delays exceed their capacity by a swap.
+//   - A record that has queued keeps its place before later sends, as it would in the log.
 
 // queueBehindDue publishes due records before a record that has room in the log. If some are left, it delays that
 // record, and returns true. records is as in [topicState.publishAt].
@@ -31,10 +32,23 @@ func (t *topicState) queueBehindDue(
 			moved.add(t.publishFirst(partition))
 		}
 		if isLast {
-			return t.delay(partition, record, id, timing{due: now, isRelative: true}), true
+			receipt := t.delay(partition, record, id, timing{due: now, isRelative: true})
+			t.delays.hasQueued = true
+			return receipt, true
 		}
 	}
 	return base.Receipt{}, false
+}
+
+// behindQueued returns a timing with which a delayed record overtakes no record that has queued. It changes only a
+// not_before that has passed, so the record is due in any case.
+func (t *topicState) behindQueued(when timing) timing {
+	if t.delays != nil && t.delays.hasQueued {
+		if now := t.broker.callTime(); when.due < now {
+			when.due, when.isRelative = now, true
+		}
+	}
+	return when
 }
 
 // hasDue reports whether the partition has a due record that a send must not overtake. A record in a damaged block

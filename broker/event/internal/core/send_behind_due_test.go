@@ -28,6 +28,18 @@ func TestSend_OvertakesADueRecordOnlyInAReplay(t *testing.T) {
 	assert.EqualValues(t, 1, withDueRecord(t, codec.DueFirst).sendWith(base.SendOptions{}).Position.Offset)
 }
 
+// EX-28
+func TestSend_KeepsItsPlaceInTheQueueAfterARestart(t *testing.T) {
+	r := newReplica(t, 2, 1)
+	r.send(0, "ann")
+	r.sendLater(3000)
+	r.now = 4000
+	require.EqualValues(t, base.Delayed, r.sendWith(base.SendOptions{}).Position.Offset)
+	r.restart()
+	r.sendLater(3000)
+	assert.Equal(t, time.UnixMilli(4000), r.Broker.topics.lookUp("t").delays.firstDue())
+}
+
 // FI-10
 func TestSend_DoesNotWaitForADamagedDueRecord(t *testing.T) {
 	r := withDueRecord(t, codec.Latest)

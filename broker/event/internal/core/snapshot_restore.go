@@ -176,6 +176,7 @@ func (d *delays) restore(saved *stored.Delays) {
 	d.blocked = saved.Blocked
 	d.quarantined = saved.Quarantined
 	d.series = saved.Series
+	d.hasQueued = saved.HasQueued
 	for i, savedQueue := range saved.Partitions {
 		for _, delayed := range savedQueue.Records {
 			d.add(&delayedRecord{Delayed: delayed, id: delayed.Record.IDHash(), partition: i})

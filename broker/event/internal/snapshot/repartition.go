@@ -304,6 +304,7 @@ func (m *topicMove) moveDelayed() *stored.Delays {
 		return nil
 	}
 	moved := &stored.Delays{Partitions: make([]stored.DelayQueue, len(m.lists)), Last: m.source.topic.Delays.Last}
+	moved.HasQueued = m.source.topic.Delays.HasQueued
 	for i, old := range m.source.topic.Delays.Partitions {
 		for _, delayed := range old.Records {
 			q := &moved.Partitions[m.place(i, delayed.Record.Frame().Key())]

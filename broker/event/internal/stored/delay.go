@@ -13,6 +13,8 @@ type Delays struct {
 	// Series tells these records from earlier and later ones with the same numbers. It is 0 until a call of EndDelays
 	// needs a second step.
 	Series int64 `level:"6"`
+
+	HasQueued bool `level:"9"` // a record without a delay has queued behind due records since the numbers began
 }
 
 // A DelayQueue has the delayed records of a partition.
