@@ -4,6 +4,7 @@ import (
 	"context"
 	"path/filepath"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -28,4 +29,28 @@ func TestReturns_MakeTheSameDeadLetterInEachConnection(t *testing.T) {
 	letters := must(other.Failures("t", "g"))
 	require.Len(t, letters, 1)
 	assert.Equal(t, "stored", letters[0].Record.Payload)
+}
+
+// A file system that does not overwrite in place can refuse a settlement, and then each later call until it has room.
+func TestFullDisk_RevokesNoRecord(t *testing.T) {
+	disk := &fakeDisk{}
+	b, _ := connect(t, tempPath(t), Options{}, small(disk))
+	must(b.Create("t", 2))
+	must(b.PublishMany("t", []event.Message{{Payload: "first"}, {Partition: 1, Payload: "second"}}))
+	held, finish := make(chan *event.HeldRecord, 2), make(chan struct{})
+	s := must(b.Serve("t", "g", func(_ context.Context, r *event.HeldRecord) error {
+		held <- r
+		<-finish
+		return nil
+	}, event.ServeOptions{Workers: 2}))
+	first, second := <-held, <-held
+
+	disk.locked(func() { disk.limit = 1 })
+	first.Ack()
+	assert.False(t, second.Revoked())
+	disk.locked(func() { disk.limit = 0 })
+	close(finish)
+	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)
+	defer cancel()
+	require.NoError(t, s.Drain(ctx))
 }

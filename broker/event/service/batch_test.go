@@ -261,3 +261,12 @@ func TestCheckBatches_RefusesPrefetchBeforeTheJoin(t *testing.T) {
 		assert.ErrorContains(t, newRig(t, Options{Prefetch: 1}, Group{}).CheckBatches(1, 0), "prefetch")
 	})
 }
+
+// The records are in flight, so they would otherwise hold up their keys until the member leaves.
+func TestBatch_KeepsItsRecordsIfAFullDiskRefusesTheQuestion(t *testing.T) {
+	withRig(t, Options{Loop: true}, func(t *testing.T, r rig) {
+		r.m.add(1)
+		r.m.fails("settle batch", broker.ErrDiskFull)
+		assert.Len(t, r.NextBatch(1, 0, 2, time.Second, Forever, Forever).Batch, 1)
+	})
+}

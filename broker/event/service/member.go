@@ -150,7 +150,7 @@ const (
 	failedReturn Result = 3 // a release has counted as a failed attempt, and the record is in a back-off
 
 	// The broker does not have these two.
-	unanswered    Result = -2 // a cluster has not answered; it carries out the settlement if it comes back
+	unanswered    Result = -2 // a cluster or a file has not answered; it carries out the settlement later
 	settledBefore Result = -3 // the worker has settled the record before
 )
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
@@ -165,10 +166,12 @@ func (s *settler) sendEach(ctx context.Context, records []*Delivery, how Settlem
 
 // resultAfter returns the result of a settlement whose call has failed.
 func resultAfter(err error) Result {
-	if remote.IsOutage(err) {
+	// While a file has no room for a settlement, it keeps that for later, and refuses all questions. Their records are
+	// still in flight, so their workers must settle them.
+	if remote.IsOutage(err) || errors.Is(err, broker.ErrDiskFull) {
 		return unanswered
 	}
-	return late // the member has left, or the broker is closed
+	return late // the member has left or is about to, or the broker is closed
 }
 
 // send sends one settlement to the broker, and returns its result.
@@ -208,7 +211,7 @@ func (s *settler) checkMember(ctx context.Context) {
 // dropRevoked removes the records that were revoked while their batch waited.
 func (s *settler) dropRevoked(batch []*Delivery) []*Delivery {
 	results, err := s.sendAll(s.state.taking, settlements(batch, Settlement{Outcome: Keep}))
-	if err != nil && !remote.IsOutage(err) { // the next call reports it
+	if err != nil && resultAfter(err) == late { // the next call reports it
 		return nil
 	}
 	for i, result := range results {
@@ -219,7 +222,10 @@ func (s *settler) dropRevoked(batch []*Delivery) []*Delivery {
 	return slices.DeleteFunc(batch, func(d *Delivery) bool { return d == nil })
 }
 
-// cancelRevoked cancels the handlers whose records are revoked. If a cluster does not answer, it begins again, until
+// rescanPause keeps cancelRevoked from spinning, because a full disk refuses a question at once.
+const rescanPause = 10 * time.Millisecond
+
+// cancelRevoked cancels the handlers whose records are revoked. If the broker does not answer, it begins again, until
 // the member has left.
 func (s *settler) cancelRevoked() {
 scan:
@@ -230,6 +236,7 @@ scan:
 		for _, d := range handling {
 			switch s.check(context.Background(), d.records()) {
 			case unanswered:
+				time.Sleep(rescanPause)
 				continue scan
 			case late:
 				d.cancel(nil)
