@@ -208,6 +208,33 @@ func TestReturns_IsolateRecordsThatKeepEndingTogether(t *testing.T) {
 	}
 }
 
+// Each restart takes longer than the back-off, so the bad record is due whenever a worker begins.
+func TestReturns_SpareANewWorker(t *testing.T) {
+	for name, end := range endsOfWorkers {
+		t.Run(name, func(t *testing.T) {
+			withReturns(t, base.Rules{RetryFor: time.Hour}, end, func(t *testing.T, r *replica, rules base.Rules) {
+				r.work(rules, 1, end)
+				for range 2 { // as a retry, and as a suspect
+					r.send(1, "healthy")
+					r.now += 5 * longest
+					m := r.join(1, "g", "m", rules)
+					r.restart()
+					taken := r.next(m, 1, base.NextOptions{}, base.Batch{}).Records[0]
+					require.Equal(t, "healthy", taken.Payload)
+					r.settle(m, taken, base.Ack)
+					r.leave(m)
+					assert.Equal(t, "bad", r.work(rules, 1, end).Records[0].Payload, "no other record waits")
+				}
+
+				r.send(1, "backlog")
+				m := r.join(1, "g", "m", rules)
+				r.now += longest
+				assert.Equal(t, "bad", r.take(m, 1)[0].Payload, "a backlog does not starve it")
+			})
+		})
+	}
+}
+
 func TestReturns_MakeNoSuspectIfTheWorkerLivesOn(t *testing.T) {
 	release := func(w worker) { w.end(base.Release, 0, remote.ReasonRelease) }
 	withReturns(t, base.Rules{}, release, func(t *testing.T, r *replica, rules base.Rules) {

@@ -22,6 +22,7 @@ import (
 //     retry that is due, or otherwise its ready head with the lowest offset, or otherwise the next record that enters
 //     its window as a head. See [keyState.nextQueue].
 //
+// A member that is spared (SV-39) yields, too, and takes a suspect only if step 4 finds no record.
 // In each step, a redelivery with the same key goes instead of the chosen head (EX-24).
 // at is nil unless the broker may have suspects.
 func (k *keyState) take(
@@ -36,11 +37,13 @@ func (k *keyState) take(
 	taken := few[:0]
 	var call keyTake // set field by field, because a composite literal would be copied
 	call.keys, call.member, call.want = k, m, want
-	switch suspects := k.dueSuspects(at, now); {
-	case suspects != nil:
+	suspects := k.dueSuspects(at, now)
+	defersSuspect := suspects == &k.suspects && now < m.SparedUntil
+	switch {
+	case suspects != nil && !defersSuspect:
 		dst, taken, _ = call.takeFirst(dst, taken, suspects)
 	case at != nil && at.others > now: // step 2
-	case now < m.YieldsUntil:
+	case m.yields(now):
 		dst, taken = call.goRound(dst, taken, busy, 0) // by the time 0, no back-off has ended
 		// A partition that has reached its limit of moves may have other records, which the repeated call finds.
 		if len(taken) > 0 || slices.ContainsFunc(call.moved[:], moveCount.isEnough) {
@@ -49,6 +52,9 @@ func (k *keyState) take(
 		fallthrough
 	default:
 		dst, taken = call.goRound(dst, taken, busy, now)
+		if defersSuspect && len(taken) == 0 && !slices.ContainsFunc(call.moved[:], moveCount.isEnough) {
+			dst, taken, _ = call.takeFirst(dst, taken, suspects)
+		}
 	}
 	call.want.giveTurn(m, len(taken) > 0)
 	// All topics share the counter, so the numbers are taken in one step (EX-03).
@@ -80,7 +86,7 @@ func (c *keyTake) goRound(
 	dst []base.ConsumerRecord, taken []*entry, set uint64, dueBy int64,
 ) ([]base.ConsumerRecord, []*entry) {
 	k, m := c.keys, c.member
-	from := m.next // behind the partition of its last record, so that short calls reach all partitions, too
+	from := int(m.next) // behind the partition of its last record, so that short calls reach all partitions, too
 	for set != 0 && c.want.limit > 0 {
 		i := firstFrom(set, from)
 		w := &k.windows[i]
@@ -134,7 +140,7 @@ func (c *keyTake) takeFirst(
 		w.displace(head)
 	}
 	w.inFlight++ // now, because the window may be crowded at its next turn
-	c.member.next = r.Partition + 1
+	c.member.next = int32(r.Partition + 1)
 	return append(dst, r), append(taken, e), true
 }
 

@@ -12,7 +12,8 @@ type member struct {
 	name  string
 	group *group // nil once the member has left or the group is deleted
 	owned uint64 // set of its partitions
-	next  int    // partition with which Next begins
+	next  int32  // partition with which Next begins
+	held  int32  // the number of its deliveries, if the group is ordered by key
 
 	standbyIndex int32 // its index in group.standbys, if it owns no partition
 
@@ -23,7 +24,6 @@ type member struct {
 	rules       *base.Rules // nil if it joined without; never changes
 	handingOver uint64      // set of the partitions whose delivery it holds, although it no longer owns them
 
-	held   int           // the number of its deliveries, if the group is ordered by key
 	wakeUp remote.WakeUp // 0 until a file needs it
 
 	stored.MemberState

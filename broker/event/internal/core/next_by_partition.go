@@ -25,13 +25,13 @@ func (t *topicState) takeByPartition(
 			g.revoke(expired, 0)
 		}
 		set, _ = t.available(m, now)
-		if now < m.YieldsUntil { // retries come only if the member has no other record (SV-27)
+		if m.yields(now) {
 			set = cmp.Or(set&^d.backingOff, set)
 		}
 	}
 	dst = slices.Grow(dst, min(want.limit, bits.OnesCount64(set)))
 	for set != 0 && want.limit > 0 {
-		i := firstFrom(set, m.next)
+		i := firstFrom(set, int(m.next))
 		mask := base.Bit(i)
 		set &^= mask
 		isRedelivery := d.toRedeliver&mask != 0 // a redelivery goes before the records of the log (EX-08)
@@ -53,7 +53,7 @@ func (t *topicState) takeByPartition(
 			d.redelivering |= mask
 		}
 		g.inFlight |= mask
-		m.next = i + 1
+		m.next = int32(i + 1)
 	}
 	want.giveTurn(m, len(dst) > first)
 	d.numberDeliveries(dst[first:], &t.broker.lastDelivery, now)
@@ -109,14 +109,16 @@ func (t *topicState) available(m *member, now int64) (set uint64, left int64) {
 		}
 	}
 	if t.replicated.mayHaveSuspects() && m.handsOver() {
-		allowed, wait := t.replicated.Isolation.takeTimes(t, m).restrict(g, set, now)
+		allowed, wait := t.replicated.Isolation.takeTimes(t, m).restrict(m, set, now)
 		return allowed, sooner(left, wait)
 	}
 	return set, left
 }
 
-// restrict is the part of available for suspects. A suspect comes first, and in a call of its own.
-func (at takeTimes) restrict(g *group, available uint64, now int64) (set uint64, left int64) {
+// restrict is the part of available for suspects. A suspect comes in a call of its own, and first, unless the member is
+// spared (SV-39).
+func (at takeTimes) restrict(m *member, available uint64, now int64) (set uint64, left int64) {
+	g := m.group
 	allows := func(set uint64, from int64) bool {
 		if set != 0 && from > now && from != base.Never {
 			left = sooner(left, from-now)
@@ -129,6 +131,8 @@ func (at takeTimes) restrict(g *group, available uint64, now int64) (set uint64,
 	switch {
 	case allows(primes, at.prime):
 		return lowest(primes, 1), 0
+	case now < m.SparedUntil && allows(available&^suspects, at.others):
+		return available &^ suspects, left
 	case allows(suspects&^primes, at.suspect):
 		return lowest(suspects&^primes, 1), 0
 	case allows(available&^suspects, at.others):

@@ -1,6 +1,8 @@
 package core
 
 import (
+	"slices"
+
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
@@ -14,6 +16,10 @@ import (
 //
 // For example, the handler of record A calls exit, and a supervisor restarts the process. The fifth process finds A in
 // its back-off, and handles the other records. A then ends a process about once a minute, until its RetryFor is over.
+//
+// A restart may take longer than the back-off, as in a cron job or under Kubernetes. Each new worker would then begin
+// with A again. So a member that finds such a record when it joins is spared for one back-off: it takes all other
+// records first. It never waits for that, because the record may be healthy, and the member may leave when it is idle.
 //
 // Invariants:
 //
@@ -37,6 +43,33 @@ func (m *member) isReturn(s *base.Settlement, why *cause) bool {
 
 // hasFreeReturn reports whether the record's next return costs no attempt.
 func hasFreeReturn(retries *stored.Retries) bool { return retries.StopLosses < freeReturns }
+
+// spare sets SparedUntil of a new member, if a record waits for which a return has cost an attempt.
+func (t *topicState) spare(m *member) {
+	if m.rules == nil || !t.replicated.countsReturns() || !m.group.hasFailedReturn() {
+		return
+	}
+	now := t.replicated.time()
+	if t.replicated == nil {
+		now = t.broker.now()
+	}
+	m.SparedUntil = now + backoffLimit(m.rules)
+}
+
+func (g *group) hasFailedReturn() bool {
+	if k := g.keys; k != nil {
+		hasFailed := func(e *entry) bool { return e.Retries.StopLosses > freeReturns }
+		return slices.ContainsFunc(k.suspects, hasFailed) ||
+			slices.ContainsFunc(k.windows, func(w window) bool { return slices.ContainsFunc(w.backingOff, hasFailed) })
+	}
+	d := g.deliveries
+	return d != nil && slices.ContainsFunc(base.Partitions(d.backingOff&g.waiting()), func(i int) bool {
+		return d.progress[i].retriesOf(g.atRedelivery()&base.Bit(i) != 0).StopLosses > freeReturns
+	})
+}
+
+// yields reports whether the member takes a retry only if it finds no other record (SV-27, SV-39).
+func (m *member) yields(now int64) bool { return now < max(m.YieldsUntil, m.SparedUntil) }
 
 // decideReturn is decideOutcome for a return. If the return is a failed attempt, it also completes the cause.
 func (t *topicState) decideReturn(

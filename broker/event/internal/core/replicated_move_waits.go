@@ -37,6 +37,7 @@ func (r *Replicated) MoveWaits(by time.Duration) {
 			for _, m := range g.byName {
 				moveTime(&m.YieldsUntil, step)
 				moveTime(&m.BookedUntil, step)
+				moveTime(&m.SparedUntil, step)
 			}
 			g.keys.moveWaits(step)
 		}

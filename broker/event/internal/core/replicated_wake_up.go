@@ -78,7 +78,7 @@ func (r *Replicated) Load(session remote.Session) func() int {
 	return func() (count int) {
 		for _, m := range members {
 			if g := m.group; g != nil {
-				count += m.held + bits.OnesCount64(g.deliveries.heldBy(m)&g.inFlight)
+				count += int(m.held) + bits.OnesCount64(g.deliveries.heldBy(m)&g.inFlight)
 			}
 		}
 		return count

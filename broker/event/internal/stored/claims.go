@@ -41,6 +41,8 @@ type MemberState struct {
 	Rejected    []int64         // its last deliveries that an operator has rejected (SV-28)
 	Stopping    bool            // the loss of its process is no crash (CL-12)
 	Logging     int32           // how many of the first dead letters of [Group.Unlogged] it has taken
+
+	SparedUntil int64 `level:"9"` // until then, it takes retries and then suspects last (SV-39)
 }
 
 // A PartitionClaim says which session has taken the last record of a partition, and who owns the partition.

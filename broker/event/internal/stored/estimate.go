@@ -24,7 +24,7 @@ const (
 	rangeBytes      = 32                  // a range of dropped records
 	filterBytes     = lineBytes + 32      // the shortest filter of a block of dead letters, and its place
 	positionBytes   = 12                  // a position or a delivery in a [MemberState]
-	memberBytes     = 26                  // the rest of a [MemberState]
+	memberBytes     = 36                  // the rest of a [MemberState]
 	redeliveryBytes = 48                  // the id of a redelivery
 	sessionBytes    = 32                  // a [Session] with its key
 	freedBytes      = 5                   // a result of [block.AddFreed], or the number of its block
