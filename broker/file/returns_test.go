@@ -31,6 +31,33 @@ func TestReturns_MakeTheSameDeadLetterInEachConnection(t *testing.T) {
 	assert.Equal(t, "stored", letters[0].Record.Payload)
 }
 
+// An endsWhen is a context that has ended while its condition holds.
+type endsWhen struct {
+	context.Context
+	condition func() bool
+}
+
+func (c endsWhen) Err() error {
+	if c.condition() {
+		return context.Canceled
+	}
+	return nil
+}
+
+// SV-39. The loop has taken the record, but does not call its handler.
+func TestReturns_SpareARecordThatComesAsTheContextEnds(t *testing.T) {
+	b, _ := connect(t, tempPath(t), Options{}, newTuning())
+	must(b.Create("t", 1))
+	must(b.Publish("t", 0, "healthy"))
+	group := func() event.GroupStatus { return must(b.Inspect("t")).Groups[0] }
+	ctx := endsWhen{context.Background(), func() bool { return group().InFlight > 0 }}
+	for range 4 {
+		handler := func(context.Context, *event.HeldRecord) error { return assert.AnError }
+		require.NoError(t, b.Consume(ctx, "t", "g", handler, event.ConsumeOptions{}))
+	}
+	assert.Zero(t, group().Failed)
+}
+
 // A file system that does not overwrite in place can refuse a settlement, and then each later call until it has room.
 func TestFullDisk_RevokesNoRecord(t *testing.T) {
 	disk := &fakeDisk{}

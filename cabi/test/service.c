@@ -94,7 +94,7 @@ static void test_wrong_calls_change_nothing(void) {
     CHECK_EQ(eb_event_service_next(service, 0, 1, -1, 0, &record, sizeof record - 1, NULL), EB_BUFFER_TOO_SMALL);
     CHECK_REFUSES(eb_event_service_settle(service, 1, 6, 0, NULL, 0, NULL), "outcome");
     CHECK_REFUSES(eb_event_service_settle(service, 1, EB_EVENT_FAIL, 1, NULL, 0, NULL), "rest");
-    CHECK_REFUSES(eb_event_service_finish(service, 1, EB_EVENT_KEEP, NULL, 0, NULL), "outcome");
+    CHECK_REFUSES(eb_event_service_finish(service, 1, EB_EVENT_RETRY, NULL, 0, NULL), "outcome");
     CHECK_REFUSES(eb_event_service_fail(service, 4, 1, S(""), NULL), "source");
     CHECK_REFUSES(eb_event_service_next_callback(service, 0, 0, &out), "service");
     CHECK_REFUSES(eb_event_service_supervise(service, 0, &record.header.delivery, NULL), "service");
