@@ -53,7 +53,8 @@ func (t *EventTopic) copy() *EventTopic {
 func (e *Event) Same(other Branching) bool {
 	return e.Deliveries == other.(*Event).Deliveries && maps.EqualFunc(e.Topics, other.(*Event).Topics, func(a, b *EventTopic) bool {
 		return a.Turn == b.Turn && a.IDWindow == b.IDWindow && a.Sequence == b.Sequence && a.Duplicates == b.Duplicates &&
-			a.Retention == b.Retention && slices.Equal(a.Entered, b.Entered) && a.IsCut == b.IsCut && a.HasQueued == b.HasQueued &&
+			a.Retention == b.Retention && slices.Equal(a.Entered, b.Entered) && a.IsCut == b.IsCut &&
+			a.HasQueued == b.HasQueued &&
 			maps.Equal(a.RecentIDs, b.RecentIDs) && slices.EqualFunc(a.Partitions, b.Partitions, samePartition) &&
 			maps.EqualFunc(a.Groups, b.Groups, sameEventGroup)
 	})
