@@ -130,8 +130,8 @@ func TestSeek_ToTheEndNamesTheDelayedRecords(t *testing.T) {
 	assert.Contains(t, ok(t, toEnd...), "Not skipped: 1 delayed record; the first is due in 2 h.")
 	assert.NotContains(t, ok(t, append(toEnd, "--partition", "0")...), "delayed")
 
-	f.sendDue(0, -210*time.Minute)
 	f.send("", "now")
+	f.sendDue(0, -210*time.Minute)
 	const overdue = "Not skipped: 2 delayed records; the first is overdue by 3 h."
 	r := typed(t, "y\n", func() { f.publishDue("billing") }, f.seekArgs("billing", "--to", "end")...)
 	assert.Contains(t, r.err, overdue)

@@ -177,7 +177,7 @@ func TestFind_ReportsSuspectsAndThoseWhoWaitForThem(t *testing.T) {
 	}
 	assert.Equal(t, "suspects 1, suspects 3", s.kinds(topic{}, busy("crashes", 3), busy("waits", 3), busy("other", 3)))
 	assert.Empty(t, s.kinds(topic{}, busy("waits", 0)))
-	assert.Regexp(t, "^1 record may have crashed", s.words(topic{}, busy("crashes", 1)))
+	assert.Regexp(t, "^1 record may have ended a process", s.words(topic{}, busy("crashes", 1)))
 	assert.Regexp(t, "^m takes no other records.*group other of u", s.words(topic{}, busy("waits", 1)))
 
 	hung := group{Name: "crashes", Lag: 1, Since: now.Add(-stuckAfter)}

@@ -92,7 +92,10 @@ func TestMachine_RandomLossesAndOutages(t *testing.T) {
 				case 100: // until now, the snapshots had to fit the older level
 					x.level = codec.Progress - 1
 				case 400:
+					x.level = codec.LogRules - 1
+				case 700:
 					x.level = codec.Latest
+					x.call(1, protocol.Call{Op: "topics"}, nil)
 				}
 				x.act(trialMember{[]string{"g", "h"}[x.IntN(2)], remote.Session(1 + x.IntN(4))})
 				x.check()
@@ -171,12 +174,15 @@ func (x *trial) step(change func(remote.Machine) remote.Result) remote.Result {
 	return result
 }
 
-// levelOf returns the level of a client. The last client is never upgraded.
+// levelOf returns the level of a client. The last client stays as old as the log allows.
 func (x *trial) levelOf(session remote.Session) codec.Level {
-	if session == 4 {
+	switch {
+	case session != 4:
+		return x.level
+	case x.state.Level == 0:
 		return 2
 	}
-	return x.level
+	return codec.OldestClient
 }
 
 // call reports whether the call has succeeded. value may be nil.
@@ -212,7 +218,9 @@ func (x *trial) join(m trialMember, c protocol.Call) {
 		c.Rules.HandOver = time.Duration(1+x.IntN(400)) * time.Millisecond
 		rules = c.Rules
 	}
-	if x.call(m.session, c, nil) {
+	x.setPresence(m.session, remote.Present)
+	_, wasMember := x.group(m.group).Members[m.name()] // then a join changes nothing
+	if x.call(m.session, c, nil) && !wasMember {
 		x.rules[m] = rules
 	}
 }

@@ -87,7 +87,7 @@ func (f *watchedFile) follow(out remote.Outcome, topic string, now int64) error 
 		switch woken := max(wakeUpTime.Due, now); {
 		case s.Topic != topic && woken != remote.Never:
 			return fmt.Errorf("%v of another topic has the wake-up time %+v", s.Member, wakeUpTime)
-		case s.Topic != topic || out.Effect == remote.Nothing:
+		case s.Topic != topic || out.Effect <= remote.Counted: // neither changes what a member can take
 			if isEarlier {
 				return fmt.Errorf("%v is due earlier, at %d, without a wake-up time", s.Member, due)
 			}
