@@ -9,12 +9,12 @@ cases:
     steps:
       - {call: [create, t, 4], returns: true}
       - {call: [join, t, g, m], returns: [0, 1, 2, 3]}
-      - {call: [send, t, "y", {time: 1700000000123, key: "kö", headers: [[b, "1"], [a, "é"], [b, "2"]], partition: 3, not_before: 18000000000456}], returns: {partition: 3, offset: -2}}
-      - {call: [send, t, "y", {time: 1700000000123, key: "kö", headers: [[b, "1"], [a, "é"], [b, "2"]], partition: 2, not_before: 18000000000456, timeout: 1}], returns: {partition: 2, offset: -2}}
+      - {call: [send, t, "y", {time: 1700000000123, key: "kö", headers: [[b, "1"], [a, "é"], [b, "2"]], partition: 3, not_before: 1800000000456}], returns: {partition: 3, offset: -2}}
+      - {call: [send, t, "y", {time: 1700000000123, key: "kö", headers: [[b, "1"], [a, "é"], [b, "2"]], partition: 2, not_before: 1800000000456, timeout: 1}], returns: {partition: 2, offset: -2}}
       - {call: [send, t, "y", {time: 1700000000123, key: "kö", headers: [[b, "1"], [a, "é"], [b, "2"]], partition: 1, delay: 315360000000}], returns: {partition: 1, offset: -2}}
       - {call: [send, t, "y", {time: 1700000000123, key: "kö", headers: [[b, "1"], [a, "é"], [b, "2"]], partition: 0, delay: 315360000000, timeout: 1}], returns: {partition: 0, offset: -2}}
-      - {call: [next_at, t, g, m, [], 4, 18000000000455], returns: {settled: [], records: []}}
-      - {call: [next_at, t, g, m, [], 4, 18000000000456], returns: {settled: [], records: [{topic: t, partition: 2, offset: 0, payload: "y", attempt: 1, delivery: 1, attributes: {time: 1700000000123, key: "kö", headers: [[b, "1"], [a, "é"], [b, "2"]]}}, {topic: t, partition: 3, offset: 0, payload: "y", attempt: 1, delivery: 2, attributes: {time: 1700000000123, key: "kö", headers: [[b, "1"], [a, "é"], [b, "2"]]}}]}}
+      - {call: [next_at, t, g, m, [], 4, 1800000000455], returns: {settled: [], records: []}}
+      - {call: [next_at, t, g, m, [], 4, 1800000000456], returns: {settled: [], records: [{topic: t, partition: 2, offset: 0, payload: "y", attempt: 1, delivery: 1, attributes: {time: 1700000000123, key: "kö", headers: [[b, "1"], [a, "é"], [b, "2"]]}}, {topic: t, partition: 3, offset: 0, payload: "y", attempt: 1, delivery: 2, attributes: {time: 1700000000123, key: "kö", headers: [[b, "1"], [a, "é"], [b, "2"]]}}]}}
       - {call: [next_at, t, g, m, [], 4, 2050000000000], returns: {settled: [], records: []}}
       - {call: [next_at, t, g, m, [], 4, 10000000000000], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: "y", attempt: 1, delivery: 3, attributes: {time: 1700000000123, key: "kö", headers: [[b, "1"], [a, "é"], [b, "2"]]}}, {topic: t, partition: 1, offset: 0, payload: "y", attempt: 1, delivery: 4, attributes: {time: 1700000000123, key: "kö", headers: [[b, "1"], [a, "é"], [b, "2"]]}}]}}
 
@@ -25,12 +25,12 @@ cases:
     steps:
       - {call: [create, t, 4], returns: true}
       - {call: [join, t, g, m], returns: [0, 1, 2, 3]}
-      - {call: [send, t, {hex: ff00}, {time: 1700000000123, key: {hex: fe}, headers: [[b, {hex: "80"}], [a, text], [b, "2"]], partition: 3, not_before: 18000000000456}], returns: {partition: 3, offset: -2}}
-      - {call: [send, t, {hex: ff00}, {time: 1700000000123, key: {hex: fe}, headers: [[b, {hex: "80"}], [a, text], [b, "2"]], partition: 2, not_before: 18000000000456, timeout: 1}], returns: {partition: 2, offset: -2}}
+      - {call: [send, t, {hex: ff00}, {time: 1700000000123, key: {hex: fe}, headers: [[b, {hex: "80"}], [a, text], [b, "2"]], partition: 3, not_before: 1800000000456}], returns: {partition: 3, offset: -2}}
+      - {call: [send, t, {hex: ff00}, {time: 1700000000123, key: {hex: fe}, headers: [[b, {hex: "80"}], [a, text], [b, "2"]], partition: 2, not_before: 1800000000456, timeout: 1}], returns: {partition: 2, offset: -2}}
       - {call: [send, t, {hex: ff00}, {time: 1700000000123, key: {hex: fe}, headers: [[b, {hex: "80"}], [a, text], [b, "2"]], partition: 1, delay: 315360000000}], returns: {partition: 1, offset: -2}}
       - {call: [send, t, {hex: ff00}, {time: 1700000000123, key: {hex: fe}, headers: [[b, {hex: "80"}], [a, text], [b, "2"]], partition: 0, delay: 315360000000, timeout: 1}], returns: {partition: 0, offset: -2}}
-      - {call: [next_at, t, g, m, [], 4, 18000000000455], returns: {settled: [], records: []}}
-      - {call: [next_at, t, g, m, [], 4, 18000000000456], returns: {settled: [], records: [{topic: t, partition: 2, offset: 0, payload: {hex: ff00}, attempt: 1, delivery: 1, attributes: {time: 1700000000123, key: {hex: fe}, headers: [[b, {hex: "80"}], [a, text], [b, "2"]]}}, {topic: t, partition: 3, offset: 0, payload: {hex: ff00}, attempt: 1, delivery: 2, attributes: {time: 1700000000123, key: {hex: fe}, headers: [[b, {hex: "80"}], [a, text], [b, "2"]]}}]}}
+      - {call: [next_at, t, g, m, [], 4, 1800000000455], returns: {settled: [], records: []}}
+      - {call: [next_at, t, g, m, [], 4, 1800000000456], returns: {settled: [], records: [{topic: t, partition: 2, offset: 0, payload: {hex: ff00}, attempt: 1, delivery: 1, attributes: {time: 1700000000123, key: {hex: fe}, headers: [[b, {hex: "80"}], [a, text], [b, "2"]]}}, {topic: t, partition: 3, offset: 0, payload: {hex: ff00}, attempt: 1, delivery: 2, attributes: {time: 1700000000123, key: {hex: fe}, headers: [[b, {hex: "80"}], [a, text], [b, "2"]]}}]}}
       - {call: [next_at, t, g, m, [], 4, 2050000000000], returns: {settled: [], records: []}}
       - {call: [next_at, t, g, m, [], 4, 10000000000000], returns: {settled: [], records: [{topic: t, partition: 0, offset: 0, payload: {hex: ff00}, attempt: 1, delivery: 3, attributes: {time: 1700000000123, key: {hex: fe}, headers: [[b, {hex: "80"}], [a, text], [b, "2"]]}}, {topic: t, partition: 1, offset: 0, payload: {hex: ff00}, attempt: 1, delivery: 4, attributes: {time: 1700000000123, key: {hex: fe}, headers: [[b, {hex: "80"}], [a, text], [b, "2"]]}}]}}
 
