@@ -152,10 +152,15 @@ func (t *EventTopic) drop(p int) {
 
 // enteredFirst returns the partition of the oldest history record that may be dropped (EX-45).
 func enteredFirst(topic *EventTopic, may func(*EventTopic, int) bool) (partition int, can bool) {
+	var refused []int // may can walk whole windows, so it is asked once for each partition
 	for _, p := range topic.Entered {
+		if slices.Contains(refused, p) {
+			continue
+		}
 		if may(topic, p) {
 			return p, true
 		}
+		refused = append(refused, p)
 	}
 	return 0, false
 }

@@ -49,7 +49,8 @@ func allLeft(topic *EventTopic, p int) int {
 // most as many records as the capacity are not exempt (EX-62). The model's histories never reach the limit of bytes.
 func isWithinSurplus(e *Event, topic *EventTopic, p int) bool {
 	log := topic.Partitions[p]
-	return log.Unsettled == len(log.History) && int64(log.Unsettled-e.Rules.Exempt(topic, p)) <= e.Capacity
+	surplus := int64(log.Unsettled) - e.Capacity
+	return log.Unsettled == len(log.History) && (surplus <= 0 || surplus <= int64(e.Rules.Exempt(topic, p)))
 }
 
 // countedHistory returns the records of a partition's history without the exempt ones. A history without limits counts
