@@ -46,7 +46,7 @@ func (r *recorder) event(m *model.Event) {
 			retained := int64(len(partition.Retained))
 			isFull := retained == m.Capacity || (retained > 0 && m.IsFull())
 			r.log(place{name, "", p, ""}, partition.Next-retained, partition.Next, isFull)
-			if len(partition.History) > 0 {
+			if topic.Retention.IsOn() && len(partition.History) > 0 { // without limits, users see a backlog
 				r.log(place{name, "", p, "history"}, partition.History[0].Offset, partition.Next-retained, false)
 			}
 			if len(partition.Delayed) > 0 {
