@@ -74,6 +74,9 @@ func (b *Broker) Retain(topic string, r base.Retention) (bool, error) {
 		return false, nil
 	}
 	t.history.dropExpired() // first, because a longer duration must bring back no expired record
+	if t.history.keepsOnlyUnsettled() {
+		t.history.dropHidden()
+	}
 	if t.history == nil {
 		t.beginHistory()
 		t.replicated.estimateSegments(len(t.partitions) + 1)

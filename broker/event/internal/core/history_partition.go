@@ -51,6 +51,22 @@ func (p *partition) retainedBytesOf(span *block.Span) int64 {
 	return bytes - stored.SegmentBytes(p.segments)
 }
 
+// bytesBelow returns the bytes of the history's records below the offset end. It reads at most one block.
+func (p *partition) bytesBelow(end int64) int64 {
+	bytes, offset := 0, p.oldest()
+	if q := p.onDisk; q != nil && len(q.Blocks) > 0 && q.Blocks[0].End() <= end {
+		bytes = -q.Freed
+		for i := 0; i < len(q.Blocks) && q.Blocks[i].End() <= end; i++ {
+			bytes += stored.BytesOf(&q.Blocks[i])
+			offset = q.Blocks[i].End()
+		}
+	}
+	for ; offset < end; offset++ {
+		bytes += p.read(offset).Size()
+	}
+	return int64(bytes)
+}
+
 // resetFreed prepares [block.Queue.Freed] for a new history, because only a budget or a history keeps it up to date.
 // Counting it reads a block, so that is usually left to nextSegment. But a replay may need retainedBytes before a
 // record enters the history (EX-50), so resetFreed counts at once if a replay is possible.

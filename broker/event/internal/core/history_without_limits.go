@@ -1,6 +1,8 @@
 package core
 
 import (
+	"slices"
+
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
@@ -22,7 +24,7 @@ import (
 //   - The history takes no room from senders. Like any history, it counts for no capacity, and gives way to a full
 //     broker or disk.
 //   - Only whole segments are dropped, so that a settlement reads no block. The first segment may thus begin with
-//     settled records, which no call shows; see firstReadable.
+//     settled records, which no call shows; see firstReadable and dropHidden.
 //   - Its records do not expire, so it reads no clock. If the topic gets a Duration, markSettled sets their times.
 
 // maxSurplusBytes bounds a history without limits, beside its exempt records. The surplus of each partition is also
@@ -71,7 +73,7 @@ func (h *history) dropUnneeded(p *partition) {
 		settled = min(settled, passed, g.window(p.index).firstOffset())
 	}
 	p.unsettled = min(p.unsettled, earliest-settled)
-	needed := min(earliest-p.unsettled, passed) // as in firstReadable
+	needed := min(earliest-p.unsettled, passed) // a group may have begun a replay while there was a limit
 	for len(p.segments) > 0 && p.segments[0].End <= needed {
 		h.count(-p.dropSegment())
 	}
@@ -125,6 +127,24 @@ func (h *history) dropPassed() {
 	}
 }
 
+// dropHidden drops the settled records at the start of each first segment. Call it before the history gets a limit,
+// because calls would then show these records again.
+func (h *history) dropHidden() {
+	hidden := make([]stored.Segment, len(h.partitions))
+	for i := range h.partitions { // first, because it may find a damaged block
+		p := &h.partitions[i]
+		hidden[i] = stored.Segment{End: p.firstReadable(), Bytes: p.bytesBelow(p.firstReadable())}
+	}
+	for i, segment := range hidden {
+		p := &h.partitions[i]
+		if segment.End > p.oldest() {
+			p.segments[0].Bytes -= segment.Bytes
+			p.segments = slices.Insert(p.segments, 0, segment)
+			h.count(-p.dropSegment())
+		}
+	}
+}
+
 // PauseSurpluses is pauseSurplus for all topics that have a surplus, because a cluster's servers are full (CL-14).
 func (r *Replicated) PauseSurpluses() (bytes int64) {
 	for _, h := range r.histories() {
@@ -137,8 +157,9 @@ func (r *Replicated) PauseSurpluses() (bytes int64) {
 
 // firstReadable returns the oldest offset that a group can start at, or the end if there is none.
 func (p *partition) firstReadable() int64 {
-	if p.topic.history.keepsOnlyUnsettled() {
-		return min(p.unsettledStart(), p.firstCommitted()) // a group may have begun a replay while there was a limit
+	// A group may have begun a replay while there was a limit. Until it ends, segments count as a whole (EX-46).
+	if p.topic.history.keepsOnlyUnsettled() && p.firstCommitted() >= p.unsettledStart() {
+		return p.unsettledStart()
 	}
 	return p.oldest()
 }

@@ -62,6 +62,40 @@ func TestWithoutLimits_HidesTheSettledRecordsOfItsFirstSegment(t *testing.T) {
 }
 
 // EX-62
+func TestWithoutLimits_BringsBackNoSettledRecordWithALimit(t *testing.T) {
+	r := newReplica(t, 99, 1)
+	m := r.join(1, "g", "m", base.Rules{Order: base.ByKey})
+	r.ackAll(m, r.hold(m, 64, kib)[:61])
+	p := &block.Must(r.Broker.topics.find("t")).partitions[0]
+	require.Less(t, p.oldest(), int64(61), "the test needs a segment that is partly settled")
+
+	r.call(1, func() { block.Must(r.Broker.Retain("t", base.Retention{MaxBytes: 99 * kib})) })
+	r.restart()
+	v := block.Must(r.Broker.View("t"))
+	defer v.Close()
+	assert.Equal(t, []int64{61}, v.History().Oldest)
+	assert.EqualValues(t, 3*kib, r.HistoryBytes())
+}
+
+// EX-48, EX-62
+func TestWithoutLimits_CountsTheBytesOfTheRecordsThatItShowsDuringAReplay(t *testing.T) {
+	r := newReplica(t, 99, 1)
+	r.call(1, func() { block.Must(r.Broker.Retain("t", base.Retention{MaxBytes: 99 * kib})) })
+	m := r.join(1, "g", "m", base.Rules{})
+	for range 64 {
+		r.ackAll(m, r.hold(m, 1, kib))
+	}
+	r.call(1, func() {
+		block.Must(r.Broker.Seek("t", "g", 0, 61))
+		block.Must(r.Broker.Retain("t", base.Retention{}))
+	})
+	require.Greater(t, r.HistoryBytes(), int64(3*kib), "the test needs a group within a segment")
+	v := block.Must(r.Broker.View("t"))
+	defer v.Close()
+	assert.Equal(t, v.History().Records*kib, v.History().Bytes)
+}
+
+// EX-62
 func TestWithoutLimits_BoundsTheBytesOfItsSurplus(t *testing.T) {
 	const size = 1 << 20
 	r := newEmptyReplica(t, 999, broker.Options{MaxPayload: size})
