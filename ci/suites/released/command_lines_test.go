@@ -25,7 +25,11 @@ var (
 	needsMore   = regexp.MustCompile(`^eventbroker (web|metrics) |nats://`) // a port or a cluster
 
 	timeInJSON = regexp.MustCompile(`"\d{4}-\d\d-\d\dT[^"]+"`)
+	duplicates = regexp.MustCompile(`,"duplicates":\d+`)
 )
+
+// levelOfDuplicates is the first level at which a topic counts its duplicates (EX-63).
+const levelOfDuplicates = 9
 
 // commandLines finds the command lines on the pages for users, except those of the tutorial, which run with the shops.
 func commandLines(t *testing.T, m manual) (programs []program) {
@@ -118,7 +122,8 @@ func copyOrders(t *testing.T, folder string) {
 	require.NoError(t, os.CopyFS(folder, os.DirFS(files)))
 }
 
-// describeFile returns the limit and the topics of a broker's file, without times.
+// describeFile returns the limit and the topics of a broker's file, without times and without a counter that the last
+// release does not have.
 func describeFile(t *testing.T, path string) string {
 	if !strings.Contains(filepath.Base(path), ".db") {
 		return "exists"
@@ -130,5 +135,9 @@ func describeFile(t *testing.T, path string) string {
 	today := todaysTree(t)
 	require.NoError(t, json.Unmarshal([]byte(today.run(t, today.build(t, commandFolder), "status", path, "--all", "--json", "--timeout=2m")), &status))
 	require.NotEmpty(t, status.Topics)
-	return fmt.Sprint(status.MaxBytes, " ", timeInJSON.ReplaceAllString(string(status.Topics), "TIME"))
+	topics := timeInJSON.ReplaceAllString(string(status.Topics), "TIME")
+	if levelOf(t, lastRelease(t)) < levelOfDuplicates {
+		topics = duplicates.ReplaceAllString(topics, "")
+	}
+	return fmt.Sprint(status.MaxBytes, " ", topics)
 }

@@ -18,20 +18,20 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/kit/natstest"
 )
 
-// troubledRecords is the number of records that fillWithTrouble sends. An eighth fails, and an eighth is rejected.
+// troubledRecords is the number of records that testdata/trouble sends. An eighth fails, and an eighth is rejected.
 const troubledRecords = 400
 
+// Only clients of the last release use the cluster. Otherwise its command may be too old, as TestCluster shows.
 func TestCheckAndSalvage_OfACluster(t *testing.T) {
 	t.Parallel()
 	program := lastRelease(t).build(t, commandFolder)
 	r := newClusterRig(t)
 	r.replica(clusterPrograms{replica: todaysTree(t).build(t, replicaFolder)})
-	b := r.connect("shop")
-	fillWithTrouble(t, b)
-	if everyWay() {
-		r.awaitRewrite(b)
-	}
 	address, saved := r.servers.URL()+"/shop", filepath.Join(t.TempDir(), "saved.db")
+	client := fillWithTrouble(t, lastRelease(t), address)
+	if everyWay() {
+		r.awaitRewrite(client, address)
+	}
 	requireSound(t, program, "check", address)
 	requireSound(t, program, "salvage", address, saved)
 	requireTrouble(t, openFile(t, saved))
@@ -49,9 +49,7 @@ func TestCheckAndSalvage_OfAFile(t *testing.T) {
 		t.Skip("the last release refuses a file of a higher level, as TestFileLevels shows")
 	}
 	program, path := last.build(t, commandFolder), filepath.Join(t.TempDir(), "shop.db")
-	b := openFile(t, path)
-	fillWithTrouble(t, b)
-	require.NoError(t, b.Close())
+	fillWithTrouble(t, todaysTree(t), path)
 	requireSound(t, program, "check", path)
 	requireSound(t, program, "salvage", path, path+".new")
 	requireTrouble(t, openFile(t, path+".new"))
@@ -65,8 +63,8 @@ func TestCheckAndSalvage_ThroughAReleasedReplica(t *testing.T) {
 	}
 	r := newClusterRig(t)
 	r.replica(clusterPrograms{replica: last.build(t, replicaFolder)})
-	fillWithTrouble(t, r.connect("shop"))
 	program, address := todaysTree(t).build(t, commandFolder), r.servers.URL()+"/shop"
+	fillWithTrouble(t, todaysTree(t), address)
 	requireSound(t, program, "check", address)
 	requireSound(t, program, "salvage", address, filepath.Join(t.TempDir(), "saved.db"))
 }
@@ -86,48 +84,17 @@ func openFile(t *testing.T, path string) *event.Broker {
 	return b
 }
 
-func troubledPayload(offset int64) string {
-	kind := "settled"
-	if offset%4 == 0 {
-		kind = "troubled"
-	}
-	return fmt.Sprintf("%-900s", fmt.Sprint(kind, offset))
-}
-
-// fillWithTrouble leaves failing records and dead letters among settled records, so that the blocks are sparse.
-func fillWithTrouble(t *testing.T, b *event.Broker) {
-	_, err := b.Create("t", 1)
-	require.NoError(t, err)
-	_, err = b.JoinWith("t", "g", "m", event.Rules{Order: event.ByKey, Backoff: time.Hour, MaxBackoff: time.Hour})
-	require.NoError(t, err)
-	records := make([]event.ProducerRecord, troubledRecords)
-	for n := range records {
-		records[n] = event.ProducerRecord{Payload: troubledPayload(int64(n)), Key: fmt.Sprint(n), ID: fmt.Sprint(n)}
-	}
-	_, err = b.SendMany(t.Context(), "t", records, event.SendManyOptions{})
-	require.NoError(t, err)
-	for settlements := []event.Settlement(nil); ; {
-		next, err := b.NextAt("t", "g", "m", settlements, 32, time.Now())
-		require.NoError(t, err)
-		if len(next.Records)+len(settlements) == 0 {
-			return
-		}
-		settlements = nil
-		for _, r := range next.Records {
-			outcome, isTroubled := map[int64]event.Outcome{0: event.Fail, 4: event.Reject}[r.Offset%8]
-			if !isTroubled {
-				outcome = event.Ack
-			}
-			settlements = append(settlements, r.Settle(outcome))
-		}
-	}
+// fillWithTrouble builds testdata/trouble with the tree, runs it, and returns its path.
+func fillWithTrouble(t *testing.T, tr tree, address string) (client string) {
+	client = tr.buildAlone(t, todaysTree(t).path("ci/suites/released/testdata/trouble/main.go"))
+	tr.run(t, client, address, fmt.Sprint(troubledRecords))
+	return client
 }
 
 // awaitRewrite waits until the pages have lost most of the settled records, which lie between failing records.
-func (r *clusterRig) awaitRewrite(b *event.Broker) {
+func (r *clusterRig) awaitRewrite(client, address string) {
 	r.await("a rewrite", func() bool {
-		_, err := b.Create("t", 1) // old pages stay for two more snapshots
-		require.NoError(r.t, err)
+		todaysTree(r.t).run(r.t, client, address, "0") // old pages stay for two more snapshots
 		return r.countInPages(`troubled\d+`) == troubledRecords/4 && r.countInPages(`settled\d+`) < troubledRecords/4
 	})
 }
@@ -164,7 +131,7 @@ func requireTrouble(t *testing.T, b *event.Broker) {
 	for records := dead; len(records) > 0; {
 		var settlements []event.Settlement
 		for _, r := range records {
-			require.Equal(t, troubledPayload(r.Offset), r.Payload)
+			require.Equal(t, fmt.Sprintf("troubled%-892d", r.Offset), r.Payload)
 			require.Zero(t, r.Offset%4)
 			offsets[r.Offset] = true
 			if r.Offset%8 == 0 {
