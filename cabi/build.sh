@@ -4,7 +4,7 @@
 set -eo pipefail
 
 refuse_go() { # REASON
-    echo "cabi/build.sh: $1; install Go 1.26 or later (https://go.dev/doc/install)" >&2
+    echo "cabi/build.sh: $1; install Go 1.27 or later (https://go.dev/doc/install)" >&2
     exit 1
 }
 
@@ -13,7 +13,7 @@ check_go() {
     local version
     command -v go >/dev/null || refuse_go 'go is missing'
     version=$(go version)
-    if [[ $version =~ go1\.([0-9]+) ]] && ((BASH_REMATCH[1] < 26)); then
+    if [[ $version =~ go1\.([0-9]+) ]] && ((BASH_REMATCH[1] < 27)); then
         refuse_go "Go 1.${BASH_REMATCH[1]} is too old"
     fi
 }

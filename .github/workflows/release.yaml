@@ -13,7 +13,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-go@v6
         with:
-          go-version: "1.26.x"
+          go-version: "1.27.x"
           check-latest: true
           cache: false
       - run: ci/release --macos "$GITHUB_REF_NAME"
@@ -29,7 +29,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-go@v6
         with:
-          go-version: "1.26.x" # go.mod names the first patch, which lacks the security fixes
+          go-version: "1.27.x" # go.mod names the first patch, which lacks the security fixes
           check-latest: true
           cache: false # a release takes no compiled code from other runs
       - uses: actions/setup-java@v5

@@ -28,7 +28,7 @@ jobs:
           echo "BASH_ENV=$PWD/ci/lib/system/windows_path.sh" >>"$GITHUB_ENV" # each later step sources it
       - uses: actions/setup-go@v6
         with:
-          go-version: "1.26.x"
+          go-version: "1.27.x"
           check-latest: true
       - uses: actions/setup-python@v6
         with:

@@ -27,7 +27,7 @@ jobs:
           fetch-depth: 0 # ci/released takes the releases from the history
       - uses: actions/setup-go@v6
         with:
-          go-version: "1.26.x"
+          go-version: "1.27.x"
           check-latest: true
           cache: false # all jobs would share the cache of the first
       - uses: actions/setup-java@v5

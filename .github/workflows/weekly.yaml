@@ -36,7 +36,7 @@ jobs:
           fetch-depth: 0 # the checks take the releases from the history
       - uses: actions/setup-go@v6
         with:
-          go-version: "1.26.x"
+          go-version: "1.27.x"
           check-latest: true
           cache: false
       - uses: actions/setup-java@v5

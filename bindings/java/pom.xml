@@ -121,7 +121,7 @@
                                     return false;
                                 }
                             </condition>
-                            <message>Go is missing or too old; install Go 1.26 or later (https://go.dev/doc/install)</message>
+                            <message>Go is missing or too old; install Go 1.27 or later (https://go.dev/doc/install)</message>
                         </evaluateBeanshell>
                     </rules>
                 </configuration>

@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
 
 _PROGRAM = "./broker/cmd/eventbroker"
-_OLDEST_GO = 26  # the minor version in go.mod
+_OLDEST_GO = 27  # the minor version in go.mod
 
 # The linker strips the debug information anyway.
 _NO_DEBUG = "-gcflags=all=-dwarf=false"

@@ -1,8 +1,8 @@
 # Builds and tries the packages for other systems; sourced after lib.sh. `ci/release --macos` runs it under Bash 3.2.
 # shellcheck shell=bash disable=SC2154
 
-# The oldest that Go 1.26 supports.
-oldest_macos=12
+# The oldest that Go 1.27 supports.
+oldest_macos=13
 
 # for_system SYSTEM-PROCESSOR COMMAND...: runs the command with the compilers and variables for this system.
 for_system() (

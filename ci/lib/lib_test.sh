@@ -261,10 +261,10 @@ another_bazel_is_passed_over() {
 a_release_refuses_an_early_go() {
     install -D /dev/stdin "$work/cabi/eventbroker.h" <<<'#define EB_VERSION "1.2.3"'
     echo '## [1.2.3] - 2030-01-01' >"$work/CHANGELOG.md"
-    install -D /dev/stdin "$work/early/go" <<<$'#!/bin/sh\necho go version go1.26.0 linux/amd64'
+    install -D /dev/stdin "$work/early/go" <<<$'#!/bin/sh\necho go version go1.27.0 linux/amd64'
     local system
     for system in linux darwin; do
-        ! OSTYPE=$system PATH=$work/early:$PATH copied release v1.2.3 || fail "on $system, a release begins with Go 1.26.0"
+        ! OSTYPE=$system PATH=$work/early:$PATH copied release v1.2.3 || fail "on $system, a release begins with Go 1.27.0"
         prints 'a release needs Go 1.'
     done
 }

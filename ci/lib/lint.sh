@@ -42,7 +42,7 @@ go_format() {
     [[ ! $changes ]] || die "$changes"
 }
 
-golangci_lint() { go_tool github.com/golangci/golangci-lint/v2/cmd/golangci-lint v2.12.2; }
+golangci_lint() { go_tool github.com/golangci/golangci-lint/v2/cmd/golangci-lint v2.16.0; }
 
 go_lint() { # MODULE [PACKAGE]...
     local lint packages=("${@:2}")

@@ -2,7 +2,7 @@
 # shellcheck shell=bash disable=SC2154
 
 # The Go that a bare Linux gets, and the oldest for a release on any system. system/linux.sh has its hashes.
-go=1.26.6
+go=1.27.5
 
 # Each file of ci/lib/system defines these names. Bash takes OSTYPE from the environment, which lets tests choose a file.
 # - for needs: install_packages, update_lists, use_own_go, offers_jdk, jdk_homes, $GSON_JAR and $python

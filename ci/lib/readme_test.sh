@@ -105,7 +105,7 @@ try_maven_with_old_go() {
     source "$root/ci/suites/pages/testdata/failures.sh"
     old_go
     ! mvn --batch-mode -f "$EVENTBROKER/bindings/java" validate >output || die 'Maven accepts an old Go'
-    grep 'too old; install Go 1.26' output
+    grep 'too old; install Go 1.27' output
 }
 
 # The installed package stands in for the user's broker.

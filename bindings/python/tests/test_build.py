@@ -242,7 +242,7 @@ def test_an_old_go_is_named(tmp_path: Path) -> None:
     go.write_text("#!/bin/sh\necho go version go1.25.3 linux/amd64\n", "utf-8")
     go.chmod(0o755)
     output = build(PROJECT, tmp_path, PATH=str(tmp_path))
-    assert output == "Go 1.25 is too old; install Go 1.26 or later (https://go.dev/doc/install)"
+    assert output == "Go 1.25 is too old; install Go 1.27 or later (https://go.dev/doc/install)"
 
 
 def test_under_musl(tmp_path: Path) -> None:

@@ -1,6 +1,6 @@
 // Package bubble runs tests in bubbles of [testing/synctest], also under the race detector.
 //
-// In Go 1.26, a timer of a bubble that is already due fires on the thread that sets or reads it.
+// In Go 1.27, a timer of a bubble that is already due fires on the thread that sets or reads it.
 // All timers of a bubble share one context of the race detector, so two threads can corrupt it,
 // and the process crashes (https://go.dev/issue/78156). With one processor, timers fire one at a
 // time. The detector still finds races, because it follows synchronization, not time.

@@ -42,7 +42,7 @@ func main() { println(reset(-7), new(box).same("abc", 5).n, first("a", "b"), saf
 
 func programOf(t *testing.T, source string) *program {
 	root := folderOf(t, source)
-	require.NoError(t, os.WriteFile(filepath.Join(root, "go.mod"), []byte("module m\ngo 1.26\n"), 0o600))
+	require.NoError(t, os.WriteFile(filepath.Join(root, "go.mod"), []byte("module m\ngo 1.27\n"), 0o600))
 	mutants, err := Find(root, "small")
 	require.NoError(t, err)
 	return newProgram(root, mutants)
