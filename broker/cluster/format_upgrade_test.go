@@ -51,7 +51,8 @@ func TestReleasedClusters_RiseWithTheirContent(t *testing.T) {
 		})
 	}
 	for _, kind := range []string{"record ", "unsettled ", "pending ", "dead letter ", "delayed ", "found "} {
-		assert.True(t, strings.Contains(all.String(), "\n"+kind), "no compared state has a line with %q", kind)
+		found := strings.Contains(all.String(), "\n"+kind) // assert.Contains would print megabytes
+		assert.True(t, found, "no compared state has a line with %q", kind)
 	}
 }
 

@@ -89,7 +89,7 @@ func (s *processScene) deadLetters(group string) []base.Failure {
 }
 
 func TestProcess_RunsOneSuspectAtATime(t *testing.T) {
-	inProcessScenes(t, func(t *testing.T, s *processScene) {
+	inProcessScenes(t, func(_ *testing.T, s *processScene) {
 		s.crashWithBoth()
 		suspect := s.take(s.m, 1)[0]
 		s.take(s.n, 0)

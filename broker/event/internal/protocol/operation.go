@@ -156,7 +156,7 @@ func define(level codec.Level, name string, kind Kind, effect effectRule) *Opera
 
 // through ends the operation with this level. Clients use it until [codec.OldestClient] is above that level. After that
 // it stays for replays, and for the recorded answers of the samples.
-func (op *Operation) through(last codec.Level) *Operation {
+func (op *Operation) through(last codec.Level) *Operation { //nolint:unparam // each operation states its own level
 	op.last = last
 	return op
 }

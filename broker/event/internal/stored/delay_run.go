@@ -29,7 +29,7 @@ type Run struct {
 	// blocks that are gone. It is empty in a run from a lower level, or from which a salvage has removed a block.
 	Firsts []byte `level:"6"`
 
-	Freed map[int64]int `level:"9"` // number of a block's first item => its result of [block.AddFreed], unless that is 0
+	Freed map[int64]int `level:"9"` // number of a block's first item => its result of [block.AddFreed], if not 0
 }
 
 const dueTimeBytes = 2 * numberBytes
