@@ -178,8 +178,6 @@ linters:
         - fmt.Fprintln
     forbidigo:
       forbid:
-        - pattern: ^synctest\.Test$
-          msg: call Test of conformance/kit/bubble, or the race detector may crash
         - pattern: ^time\.(Now|Since|Until|Sleep|After|AfterFunc|NewTimer|NewTicker|Tick)$
           msg: the state of a cluster has only the time of its log
     gocritic:

@@ -8,6 +8,7 @@ import (
 	"runtime"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/ThreeDotsLabs/watermill/components/delay"
@@ -19,7 +20,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/eventbroker"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 // captureLog returns a function that finds the logged lines with a text. Call it when nothing logs any more.
@@ -71,7 +71,7 @@ func TestPublish_WaitsForRoomUntilAContextEnds(t *testing.T) {
 		assert.ErrorIs(t, err, broker.ErrFull)
 		return err
 	}
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		began := time.Now()
 		assert.ErrorIs(t, publish(t, "memory:", time.Second), context.DeadlineExceeded)
 		assert.Equal(t, time.Second, time.Since(began))

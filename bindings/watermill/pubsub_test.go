@@ -17,7 +17,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/eventbroker"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 func open(t *testing.T, address string) *event.Broker {
@@ -62,7 +61,7 @@ func newShop(t *testing.T, address string) shop {
 
 // inShop runs a test with a fake clock.
 func inShop(t *testing.T, test func(shop)) {
-	bubble.Test(t, func(t *testing.T) { test(newShop(t, "memory:")) })
+	synctest.Test(t, func(t *testing.T) { test(newShop(t, "memory:")) })
 }
 
 func (s shop) publish(uuids ...string) {

@@ -17,7 +17,6 @@ import (
 
 	ebwatermill "github.com/eventbroker/eventbroker/bindings/watermill"
 	"github.com/eventbroker/eventbroker/broker/event"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 // A plant has a router, whose handlers share a publisher and publish to the topic invoices.
@@ -28,7 +27,7 @@ type plant struct {
 
 // inPlant runs a test with a fake clock.
 func inPlant(t *testing.T, test func(plant)) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		p := plant{shop{T: t, broker: open(t, "memory:")}, message.NewDefaultRouter(nil)}
 		p.publisher = newPublisher(t, p.broker, ebwatermill.PublisherConfig{})
 		config := ebwatermill.SubscriberConfig{Group: "billing", Serve: event.ServeOptions{Workers: 3}}

@@ -3,13 +3,13 @@ package admin
 import (
 	"encoding/json"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker/event"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 func must[Value any](value Value, err error) Value {
@@ -84,7 +84,7 @@ func TestNewTopic_ShowsHeldBackRecords(t *testing.T) {
 }
 
 func TestLook_AsJSON(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		s := newShop(t, 10)
 		must(s.Create("other", 1))
 		must(s.Join("t", "g", "m"))

@@ -14,7 +14,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -125,7 +124,7 @@ func testReplacements(t *testing.T, b *event.Broker, connect func() (*event.Brok
 }
 
 func TestByKey_ReplacementsInMemory(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		b := must(event.New(1000, event.Options{}))
 		testReplacements(t, b, func() (*event.Broker, func()) { return b, func() {} })
 	})

@@ -4,6 +4,7 @@ import (
 	"context"
 	"strconv"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/assert"
@@ -11,7 +12,6 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 func TestLinger_ASendAndAnAckShareAnEntry(t *testing.T) {
@@ -95,7 +95,7 @@ func TestLinger_WaitsOnlyForALikelySend(t *testing.T) {
 		"an abandoned call":        {tightLoop, []*call{{flow: next.flow, abandoned: true}}, 0},
 	} {
 		t.Run(name, func(t *testing.T) {
-			bubble.Test(t, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
 				next.wasPassed = false
 				l := lingerAfter(c.sends)
 				assert.Equal(t, c.want, l.remaining(c.queue))
@@ -107,7 +107,7 @@ func TestLinger_WaitsOnlyForALikelySend(t *testing.T) {
 }
 
 func TestLinger_OnlyOneSendPassesACall(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		l := lingerAfter(tightLoop)
 		next := callWith(remote.Out, "t")
 		queue := l.enqueue([]*call{next}, callWith(remote.In, "t"))
@@ -117,7 +117,7 @@ func TestLinger_OnlyOneSendPassesACall(t *testing.T) {
 }
 
 func TestLinger_IsShorterNearTheServer(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		l := lingerAfter(tightLoop)
 		l.answered([]*call{callWith(remote.In, "t")}, maxLinger)
 		assert.Equal(t, maxLinger/2, l.remaining([]*call{callWith(remote.Out, "t")}))

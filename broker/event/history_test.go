@@ -12,7 +12,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 // A shop has the topic t with three partitions, and the member m of the group g.
@@ -46,7 +45,7 @@ func TestHistory_KeepsRecordsForItsDuration(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow")
 	}
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		const steps = 20_000 // so many that the time ends a segment, and not the size
 		s := newShop(t, Retention{Duration: steps * time.Second, MaxBytes: 1 << 30})
 		for i := range 2 * steps {
@@ -67,7 +66,7 @@ func TestHistory_KeepsRecordsForItsDuration(t *testing.T) {
 
 // EX-46
 func TestHistory_KeepsOldRecordsThatAGroupNeeds(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		s := newShop(t, Retention{Duration: time.Hour, MaxBytes: 1 << 20})
 		s.handle(SendOptions{Partition: new(0)})
 		time.Sleep(30 * time.Minute)
@@ -91,7 +90,7 @@ func TestHistory_KeepsOldRecordsThatAGroupNeeds(t *testing.T) {
 // EX-46, EX-49. An idle worker pulls the whole backlog into the window at once.
 func TestHistory_ItsTimeBeginsWhenARecordIsSettled(t *testing.T) {
 	for _, order := range []Order{ByPartition, ByKey} {
-		bubble.Test(t, func(t *testing.T) {
+		synctest.Test(t, func(t *testing.T) {
 			s := shop{newBroker(t, 200), t}
 			must(s.Create("t", 1))
 			must(s.Retain("t", Retention{Duration: time.Second, MaxBytes: 1 << 20}))
@@ -113,7 +112,7 @@ func TestHistory_ItsTimeBeginsWhenARecordIsSettled(t *testing.T) {
 
 // EX-46, EX-49
 func TestHistory_WaitsForARecordInABackOff(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		s := shop{newBroker(t, 200), t}
 		must(s.Create("t", 1))
 		must(s.Retain("t", Retention{Duration: time.Minute, MaxBytes: 1 << 20}))
@@ -143,7 +142,7 @@ func TestSeekTo_GivesAllThatHasArrivedSince(t *testing.T) {
 		"delayed":   func(s shop) { must(s.Send(s.t.Context(), "t", "", inAnHour)) },
 		"published": func(s shop) { time.AfterFunc(time.Hour, func() { must(s.Publish("t", 0, "")) }) },
 	} {
-		bubble.Test(t, func(t *testing.T) {
+		synctest.Test(t, func(t *testing.T) {
 			s := newShop(t, Retention{MaxBytes: 1 << 20})
 			for range 4 { // a record arrives at 1:00, 2:00, 3:00 and 4:00, and is settled a minute later
 				send(s)
@@ -240,7 +239,7 @@ func TestSeekTo_LetsTheHistoryDropNoTarget(t *testing.T) {
 
 // EX-47
 func TestCreateGroupAt_MakesRoomForAWaitingSend(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		b := newBroker(t, 1)
 		must(b.Create("t", 1))
 		must(b.Publish("t", 0, "passed"))
@@ -293,7 +292,7 @@ func TestStartAt_RefusesTimesOutOfRange(t *testing.T) {
 // EX-42, EX-43
 func TestResumeAndRetryNow_WakeAWaitingWorker(t *testing.T) {
 	for _, order := range []Order{ByPartition, ByKey} {
-		bubble.Test(t, func(t *testing.T) {
+		synctest.Test(t, func(t *testing.T) {
 			b := newBroker(t, 10)
 			must(b.Create("t", 1))
 			must(b.CreateGroup("t", "g", order))

@@ -11,7 +11,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 func (l line) sendID(id string) Receipt {
@@ -28,7 +27,7 @@ func (l line) startIDs(ids ...string) *Sender {
 
 // EX-37. The ids come at all phases of a period, and there are enough of them for rebuilds of the table.
 func TestID_IsRememberedForItsWindow(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		const step, steps = time.Second, 3600
 		l := newLine(t, newBroker(t, 10), "t", 1)
 		for i := range 3 * steps {
@@ -51,7 +50,7 @@ func TestID_IsRememberedForItsWindow(t *testing.T) {
 
 // EX-36
 func TestID_OutlastsItsWindowWhileItsRecordIsKept(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		l := newLine(t, newBroker(t, 10), "t", 1)
 		must(l.Send(t.Context(), "", SendOptions{ID: "delayed", Delay: 3 * DefaultIDWindow}))
 		l.sendID("retained")
@@ -70,7 +69,7 @@ func TestID_OutlastsItsWindowWhileItsRecordIsKept(t *testing.T) {
 
 // EX-38
 func TestID_TheEndOfItsWindowMakesRoom(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		b := must(New(10, Options{MaxBytes: 128}))
 		defer b.Close() //nolint:errcheck // always nil
 		l := newLine(t, b, "t", 1)
@@ -93,7 +92,7 @@ func TestID_TheEndOfItsWindowMakesRoom(t *testing.T) {
 // EX-38
 func TestSetIDWindow_MakesRoomEarlier(t *testing.T) {
 	for window, wait := range map[time.Duration]time.Duration{0: 0, time.Second: time.Second + time.Millisecond} {
-		bubble.Test(t, func(t *testing.T) {
+		synctest.Test(t, func(t *testing.T) {
 			b := must(New(10, Options{MaxBytes: 100}))
 			defer b.Close() //nolint:errcheck // always nil
 			l := newLine(t, b, "t", 1)
@@ -148,7 +147,7 @@ func TestLatest_OvertakesNoSenderThatWaitsForBytes(t *testing.T) {
 
 // EX-53. The records need several steps.
 func TestEndDelays_ReachesALongDelayWithoutSleeping(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		const count, days = 2100, 24 * time.Hour
 		b := must(New(count, Options{KafkaLimits: true}))
 		defer b.Close() //nolint:errcheck // always nil
@@ -234,7 +233,7 @@ func TestID_ADuplicateFreesTheRoomThatItHasReserved(t *testing.T) {
 
 // EX-39
 func TestCancel_WakesTheCallsThatWait(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		b := must(New(10, Options{MaxBytes: 100}))
 		defer b.Close() //nolint:errcheck // always nil
 		l := newLine(t, b, "t", 1)
@@ -297,7 +296,7 @@ func TestCancel_OfARecordThatWaitsForRoomWakesTheCallsForTheNextOne(t *testing.T
 		"cancel": func(l line) { must(l.b.Cancel("t", "a")) },
 		"latest": func(l line) { must(l.Send(l.t.Context(), "", replacement)) },
 	} {
-		bubble.Test(t, func(t *testing.T) {
+		synctest.Test(t, func(t *testing.T) {
 			l := newLine(t, newBroker(t, 2), "t", 1, 0, 0)
 			must(l.Send(t.Context(), "", SendOptions{ID: "a", Delay: time.Second}))
 			must(l.Send(t.Context(), "second", SendOptions{Delay: time.Second}))

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -59,7 +58,7 @@ func TestWaitIdle(t *testing.T) {
 		"close": {func(s *scene) { _ = s.Close() }, "broker is closed"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			bubble.Test(t, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
 				s := newScene(t)
 				ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 				defer cancel()
@@ -111,7 +110,7 @@ func TestNextRebalance(t *testing.T) {
 		}, Rebalance{Revoked: []int{0}, Assigned: []int{0}}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			bubble.Test(t, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
 				s := newScene(t)
 				topic, _ := s.Topic("t")
 				c, _ := topic.Consumer("g", "m")

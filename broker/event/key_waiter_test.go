@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -63,7 +62,7 @@ func TestNext_WakesByKey(t *testing.T) {
 		}, "new", 1001 * time.Millisecond},
 	} {
 		t.Run(name, func(t *testing.T) {
-			bubble.Test(t, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
 				b := must(New(3, Options{}))
 				must(b.Create("t", 1))
 				must(b.JoinWith("t", "g", "busy", Rules{Order: ByKey}))
@@ -87,7 +86,7 @@ func TestNext_WakesByKey(t *testing.T) {
 func TestNext_WakesForADueRecordThatGetsRoom(t *testing.T) {
 	for _, order := range []Order{ByPartition, ByKey} {
 		t.Run(string(order), func(t *testing.T) {
-			bubble.Test(t, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
 				b := must(New(1, Options{}))
 				must(b.Create("t", 1))
 				must(b.Join("t", "slow", "m"))

@@ -10,7 +10,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 // serveSlowly returns a service of a new broker with 3 records. Each takes this long.
@@ -25,7 +24,7 @@ func serveSlowly(t *testing.T, each time.Duration) (*Broker, *Service) {
 // If Run waited for the slow service before it stopped the quick one, that would handle all its records.
 func TestRun_StopsAllServicesAtTheEndOfTheContext(t *testing.T) {
 	logged(t)
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		slowBroker, slow := serveSlowly(t, 30*time.Second)
 		quickBroker, quick := serveSlowly(t, 2*time.Second)
 		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
@@ -44,7 +43,7 @@ func TestRun_StopsAllServicesAtTheEndOfTheContext(t *testing.T) {
 
 func TestRun_GoesOnAfterAClosedBrokerAndEndsAtAFailure(t *testing.T) {
 	logged(t)
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		closing, first := serveSlowly(t, 0)
 		failing, second := serveSlowly(t, 0)
 		_, third := serveSlowly(t, 0)
@@ -65,7 +64,7 @@ func TestRun_GoesOnAfterAClosedBrokerAndEndsAtAFailure(t *testing.T) {
 }
 
 func TestRun_AWrongCallStopsNothing(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		own := make(chan *Service)
 		result := make(chan error)
 		s := serve(t, newTopic(t, 1), func(context.Context, *HeldRecord) error {

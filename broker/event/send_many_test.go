@@ -6,13 +6,13 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 const anyPartition = -1
@@ -226,7 +226,7 @@ func TestSendMany_DoesNotWaitInVain(t *testing.T) {
 		}, []error{broker.ErrInvalidArgument}, time.Second},
 	} {
 		t.Run(name, func(t *testing.T) {
-			bubble.Test(t, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
 				l := newLine(t, newBroker(t, 1), "t", 2, 0)
 				ctx, cancel := context.WithCancel(t.Context())
 				defer cancel()
@@ -274,7 +274,7 @@ func TestSendMany_Errors(t *testing.T) {
 
 // The C interface reuses the memory of the arguments while the batch waits.
 func TestSendMany_CopiesItsRecordsAndTakesTheTime(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		l := newLine(t, newBroker(t, 2), "t", 1, 0)
 		records := []ProducerRecord{
 			{Payload: "a", Headers: []Header{{Name: "h", Value: "v"}}, Partition: new(0)},

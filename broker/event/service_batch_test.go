@@ -6,9 +6,9 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -16,7 +16,7 @@ import (
 // A record that has failed cannot join a batch. It must begin one soon, although other partitions always have records.
 func TestConsumeBatches_AFailedRecordDoesNotStarve(t *testing.T) {
 	for order, size := range map[Order]int{ByPartition: 3, ByKey: 6} {
-		bubble.Test(t, func(t *testing.T) {
+		synctest.Test(t, func(t *testing.T) {
 			b := must(New(100, Options{}))
 			must(b.Create("t", 3))
 			for n := range 300 {
@@ -41,7 +41,7 @@ func TestConsumeBatches_AFailedRecordDoesNotStarve(t *testing.T) {
 
 // SV-20.
 func TestConsumeBatches_ABatchThatWaitsDoesNotBeginInAPause(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		b := must(New(100, Options{}))
 		must(b.Create("t", 2))
 		must(b.Publish("t", 0, "x"))
@@ -70,7 +70,7 @@ func serveBatches(t *testing.T, b *Broker, handler BatchHandler, o ServeOptions,
 // SV-33.
 func TestServeBatches_RejectsOnlyARecordThatIsAlone(t *testing.T) {
 	text := logged(t)
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		b := newKeys(t, 3)
 		s := serveBatches(t, b, func(_ context.Context, batch Batch) error {
 			if slices.ContainsFunc(batch, func(r *HeldRecord) bool { return r.Offset == 1 }) {
@@ -91,7 +91,7 @@ func TestServeBatches_RejectsOnlyARecordThatIsAlone(t *testing.T) {
 // SV-16, SV-30.
 func TestServeBatches_CountsHandlersAndNotRecords(t *testing.T) {
 	text := logged(t)
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		s := serveBatches(t, newKeys(t, 500), func(_ context.Context, batch Batch) error {
 			if len(batch) > 1 {
 				time.Sleep(time.Hour)
@@ -119,7 +119,7 @@ func TestServeBatches_CountsHandlersAndNotRecords(t *testing.T) {
 // SV-29. The batch is the first of the three hung handlers of its records.
 func TestServeBatches_SkipsTheAttemptsOfARecordThatHangs(t *testing.T) {
 	logged(t)
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		var attempts atomic.Int64 // a set
 		s := serveBatches(t, newKeys(t, 2), func(_ context.Context, batch Batch) error {
 			last := batch[len(batch)-1]
@@ -141,7 +141,7 @@ func TestServeBatches_SkipsTheAttemptsOfARecordThatHangs(t *testing.T) {
 // A handler that returns nil when its context ends must not acknowledge the records that it still has.
 func TestServeBatches_CancelsAHandlerOnlyWhenItHasNoRecordLeft(t *testing.T) {
 	logged(t)
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		b := newTopic(t, 2)
 		var took time.Duration
 		s, err := b.ServeBatches("t", "g", func(ctx context.Context, _ Batch) error {

@@ -11,7 +11,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 // SV-06. Cases cannot check this, because the languages report the reason in different ways.
@@ -41,7 +40,7 @@ func TestDrain_ReturnsWhyTheServiceHasFailed(t *testing.T) {
 		"the time is over":             {nothing, nothing, context.DeadlineExceeded},
 	} {
 		t.Run(name, func(t *testing.T) {
-			bubble.Test(t, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
 				logged(t)
 				b := newTopic(t, 1)
 				s := serve(t, b, func(context.Context, *HeldRecord) error { return errNo },

@@ -4,11 +4,10 @@ import (
 	"context"
 	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/assert"
-
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 // serveHanging serves records whose handlers hang until the test ends, unless works returns true. It returns the
@@ -41,7 +40,7 @@ func serveHanging(
 
 func TestHungRecord_IsHandledAfterTheOutage_SV29(t *testing.T) {
 	logged(t)
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		attempts, _ := serveHanging(t, 1, 1, time.Second, func(attempt int) bool { return attempt > 70 })
 		assert.Equal(t, []int{1, 2, 3, 8, 16, 32, 64, 128}, attempts[0])
 	})
@@ -49,7 +48,7 @@ func TestHungRecord_IsHandledAfterTheOutage_SV29(t *testing.T) {
 
 func TestHungRecord_ExtraAttemptsEndNoService_SV29(t *testing.T) {
 	logged(t)
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		attempts, isRunning := serveHanging(t, 21, 1, time.Minute, func(int) bool { return false })
 		assert.True(t, isRunning)
 		for offset := range int64(21) {
@@ -60,7 +59,7 @@ func TestHungRecord_ExtraAttemptsEndNoService_SV29(t *testing.T) {
 
 func TestHungRecord_ExtraAttemptsHaveALimit_SV29(t *testing.T) {
 	logged(t)
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		const records, workers = 23, 6
 		attempts, isRunning := serveHanging(t, records, workers, time.Minute, func(int) bool { return false })
 		assert.True(t, isRunning)

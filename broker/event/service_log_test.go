@@ -15,8 +15,6 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 // sumOf adds the values of a key in the log.
@@ -42,7 +40,7 @@ func newKeys(t *testing.T, count int) *Broker {
 
 func TestLog_HasAStackOnceForARecordAndItsError(t *testing.T) {
 	text := logged(t)
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		handler := func(_ context.Context, r *HeldRecord) error { panic(fmt.Sprint("error ", r.Attempt%2)) }
 		s := serve(t, newTopic(t, 2), handler, ServeOptions{MaxAttempts: 6})
 		require.NoError(t, s.Drain(t.Context()))
@@ -54,7 +52,7 @@ func TestLog_HasAStackOnceForARecordAndItsError(t *testing.T) {
 func TestLog_SumsUpAnOutage(t *testing.T) {
 	const keys = 1500
 	text := logged(t)
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		b := newKeys(t, keys)
 		_, err := b.Send(t.Context(), "t", "another cause", SendOptions{})
 		require.NoError(t, err)
@@ -77,7 +75,7 @@ func TestLog_SumsUpAnOutage(t *testing.T) {
 
 func TestLog_ALoopSumsUpBeforeItEnds(t *testing.T) {
 	text := logged(t)
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		require.NoError(t, newKeys(t, 1007).Consume(t.Context(), "t", "g", func(context.Context, *HeldRecord) error {
 			return ErrReject
 		}, ConsumeOptions{Timeout: time.Second}))
@@ -88,7 +86,7 @@ func TestLog_ALoopSumsUpBeforeItEnds(t *testing.T) {
 
 func TestLog_RunNamesItsFirstHandlers(t *testing.T) {
 	text := logged(t)
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		b := newKeys(t, 50)
 		_, err := b.CreateGroup("t", "gg")
 		require.NoError(t, err)
@@ -108,7 +106,7 @@ func TestLog_RunNamesItsFirstHandlers(t *testing.T) {
 
 func TestLog_HasRetriesWithinTheLimits(t *testing.T) {
 	text := logged(t)
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		handler := func(_ context.Context, r *HeldRecord) error {
 			if r.Attempt == 1 {
 				r.RetryAfter(time.Second, "no stock")
@@ -125,7 +123,7 @@ func TestLog_HasRetriesWithinTheLimits(t *testing.T) {
 
 func TestLog_HasOneLineForTheRetryOfABatch(t *testing.T) {
 	text := logged(t)
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		o := ConsumeOptions{Order: ByKey}
 		err := newKeys(t, 3).ConsumeBatches(t.Context(), "t", "g", func(_ context.Context, batch Batch) error {
 			if batch[0].Attempt == 2 {

@@ -5,13 +5,13 @@ import (
 	"context"
 	"runtime"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 // What happens to the record and to the loop when the handler ends.
@@ -40,7 +40,7 @@ func TestConsume_EndOfTheHandler(t *testing.T) {
 		}, 1, nil},
 	} {
 		t.Run(name, func(t *testing.T) {
-			bubble.Test(t, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
 				b := newTopic(t, 1)
 				end := make(chan any)
 				go func() {
@@ -77,7 +77,7 @@ func TestConsume_GoesOnAfterARejection(t *testing.T) {
 // SV-11. A signal must not cancel the handler's transaction.
 func TestConsume_TheHandlersContextEndsOnlyAtItsTimeLimit(t *testing.T) {
 	logged(t)
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		type key struct{}
 		loop, cancel := context.WithCancel(context.WithValue(t.Context(), key{}, "value"))
 		began := time.Now()
@@ -108,7 +108,7 @@ func TestConsume_Errors(t *testing.T) {
 		"delete_group": {func(b *Broker) { _, _ = b.DeleteGroup("t", "g") }, broker.ErrInvalidArgument},
 	} {
 		t.Run(name, func(t *testing.T) {
-			bubble.Test(t, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
 				b := newTopic(t, 1)
 				time.AfterFunc(time.Second, func() { tc.event(b) })
 				assert.ErrorIs(t, b.Consume(t.Context(), "t", "g", acknowledge, ConsumeOptions{}), tc.want)
@@ -132,7 +132,7 @@ func TestConsume_Errors(t *testing.T) {
 }
 
 func TestConsume_DeliversNothingAfterItsContextHasEnded(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		b := newTopic(t, 1)
 		ctx, cancel := context.WithCancel(t.Context())
 		time.AfterFunc(time.Second, func() {

@@ -9,8 +9,6 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/assert"
-
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 // A permanentError matches ErrReject without wrapping it.
@@ -58,7 +56,7 @@ func TestErrReject_IsRejectBecause(t *testing.T) {
 	} {
 		var effects []string
 		for _, returnsError := range []bool{false, true} {
-			bubble.Test(t, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
 				log := logged(t)
 				b := newTopic(t, 1)
 				c.options.Member = "m"

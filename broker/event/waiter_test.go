@@ -13,7 +13,6 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -91,7 +90,7 @@ func TestNext_Wakes(t *testing.T) {
 			},
 		} {
 			t.Run(name+"/"+way, func(t *testing.T) {
-				bubble.Test(t, func(t *testing.T) {
+				synctest.Test(t, func(t *testing.T) {
 					s := newScene(t)
 					topic, err := s.Topic("t")
 					require.NoError(t, err)
@@ -140,7 +139,7 @@ func newScene(t *testing.T) *scene {
 // A worker waits until the back-off before the next attempt is over, also if another worker of
 // the member began the back-off while it waited.
 func TestNext_WaitsForTheEndOfABackoff(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		s := newScene(t)
 		topic, _ := s.Topic("t")
 		c, _ := topic.Consumer("g", "m")
@@ -193,7 +192,7 @@ func TestNext_PassesOn(t *testing.T) {
 		"close": {func(s *scene, _ ConsumerRecord) { _ = s.Close() }, []string{"0s: 0", "0s: 0", "0s: 0"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			bubble.Test(t, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
 				s := newScene(t)
 				began := time.Now()
 				s.publish(1)
@@ -217,7 +216,7 @@ func TestNext_PassesOn(t *testing.T) {
 }
 
 func TestNext_Context(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		s := newScene(t)
 		topic, _ := s.Topic("t")
 		c, _ := topic.Consumer("g", "m")

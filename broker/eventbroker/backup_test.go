@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/assert"
@@ -14,7 +15,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/archive"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 // A slowCluster keeps the snapshot of a broker in memory, and offers it as a download that has to start again once.
@@ -48,7 +48,7 @@ func (c *slowCluster) Download(begin func() (io.Writer, error)) error {
 
 // FI-09. The state of a replica is as old as its last entry.
 func TestBackup_HasNoExpiredHistory(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		b, err := At(t.Context(), "memory:", Options{})
 		require.NoError(t, err)
 		defer func() { assert.NoError(t, b.Close()) }()

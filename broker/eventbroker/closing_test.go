@@ -17,7 +17,6 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/eventbroker"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 // The tests of this file are about SV-41, and need a clock.
@@ -34,7 +33,7 @@ func withEachOrder(t *testing.T, test func(*testing.T, *closingRig)) {
 	defer slog.SetDefault(slog.Default())
 	slog.SetDefault(slog.New(slog.DiscardHandler))
 	for _, order := range []event.Order{event.ByKey, event.ByPartition} {
-		bubble.Test(t, func(t *testing.T) {
+		synctest.Test(t, func(t *testing.T) {
 			r := &closingRig{Broker: open(t, "memory:", eventbroker.Options{}), order: order}
 			must(r.Create("a", 1))
 			must(r.Create("b", 1))
@@ -333,7 +332,7 @@ func TestClose_OfAStoppedServiceWaitsForNoOther(t *testing.T) {
 
 // The closing's polls miss most of these deliveries. So only a record's attempt shows that it has come back.
 func TestClose_IsNotHeldByAnOutage(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		b := open(t, "memory:", eventbroker.Options{})
 		must(b.Create("t", 1))
 		must(b.SendMany(t.Context(), "t", make([]event.ProducerRecord, 1000), event.SendManyOptions{}))

@@ -20,7 +20,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker/eventbroker"
 	"github.com/eventbroker/eventbroker/broker/pubsub"
 	"github.com/eventbroker/eventbroker/broker/pubsub/disk"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 // The tests of this file are about SV-35.
@@ -106,7 +105,7 @@ func countStops() int {
 }
 
 func TestStop_OfAFullPipelineInMemory(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) { checkStops(t, openPipeline(t, "memory:", "memory:"), 100) })
+	synctest.Test(t, func(t *testing.T) { checkStops(t, openPipeline(t, "memory:", "memory:"), 100) })
 }
 
 func TestStop_OfAFullPipelineInFiles(t *testing.T) {
@@ -119,7 +118,7 @@ func TestCluster_StopOfAFullPipeline(t *testing.T) {
 }
 
 func TestStop_LeavesOtherSendsWaiting(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		p := openPipeline(t, "memory:", "memory:")
 		p.start()
 		var sender sync.WaitGroup
@@ -137,7 +136,7 @@ func TestStop_LeavesOtherSendsWaiting(t *testing.T) {
 }
 
 func TestStop_LetsASendHaveTheRoomOfItsFirstSecond(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		p := openPipeline(t, "memory:", "memory:")
 		p.start()
 		time.AfterFunc(999*time.Millisecond, func() { must(p.mails.Seek("mails", "mail", 0, pipelineWorkers)) })
@@ -148,7 +147,7 @@ func TestStop_LetsASendHaveTheRoomOfItsFirstSecond(t *testing.T) {
 
 // The service has left its group before the handler begins to wait.
 func TestStop_EndsTheWaitOfALateHandler(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		p := openPipeline(t, "memory:", "memory:")
 		s := must(p.orders.Serve("orders", "billing", func(context.Context, *event.HeldRecord) error {
 			time.Sleep(time.Minute)
@@ -197,7 +196,7 @@ func TestStop_EndsTheWaitsOfOtherCodeOfTheService(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			bubble.Test(t, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
 				p := openPipeline(t, "memory:", "memory:")
 				var sent error
 				stop := start(p, func(ctx context.Context) error {
@@ -216,7 +215,7 @@ func TestStop_EndsTheWaitsOfOtherCodeOfTheService(t *testing.T) {
 func succeeds(context.Context, *event.HeldRecord) error { return nil }
 
 func TestDrainAndClose_GiveUpIfNobodyMakesRoom(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		p := openPipeline(t, "memory:", "memory:")
 		p.start()
 		began := time.Now()
@@ -255,7 +254,7 @@ func TestDrain_WaitsForRoomThatWillCome(t *testing.T) {
 			return nil
 		},
 	} {
-		bubble.Test(t, func(t *testing.T) {
+		synctest.Test(t, func(t *testing.T) {
 			p := openPipeline(t, "memory:", "memory:")
 			must(p.mails.DeleteGroup("mails", "mail"))
 			mail := must(p.mails.Serve("mails", "mail", handler, event.ServeOptions{Order: event.ByPartition}))
@@ -268,7 +267,7 @@ func TestDrain_WaitsForRoomThatWillCome(t *testing.T) {
 
 // Each handler holds a record of the topic in which the other waits.
 func TestDrain_GivesUpInACycle(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		b := open(t, "memory:", eventbroker.Options{Capacity: 1})
 		for _, topic := range []string{"a", "b"} {
 			must(b.Create(topic, 1))
@@ -287,7 +286,7 @@ func TestDrain_GivesUpInACycle(t *testing.T) {
 
 // A send that outlasts its handler says nothing about the later handlers of that worker.
 func TestClose_IsNotMisledByAnEarlierWait(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		p := openPipeline(t, "memory:", "memory:")
 		s := must(p.orders.Serve("orders", "billing", func(_ context.Context, r *event.HeldRecord) error {
 			if r.Offset == 0 {
@@ -304,7 +303,7 @@ func TestClose_IsNotMisledByAnEarlierWait(t *testing.T) {
 }
 
 func TestClose_GivesUpBesideABusyService(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		p := openPipeline(t, "memory:", "memory:")
 		p.start()
 		must(p.orders.Create("busy", 1))
@@ -323,7 +322,7 @@ func TestClose_GivesUpBesideABusyService(t *testing.T) {
 }
 
 func TestStop_OfAnInnerLoopLeavesTheHandlerItsRecord(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		p := openPipeline(t, "memory:", "memory:")
 		must(p.orders.Create("outer", 1))
 		must(p.orders.Publish("outer", 0, ""))
@@ -343,7 +342,7 @@ func TestStop_OfAnInnerLoopLeavesTheHandlerItsRecord(t *testing.T) {
 
 // The handler that would make room waits for the drain.
 func TestDrain_GivesUpIfOnlyItsCallerCouldMakeRoom(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		p := openPipeline(t, "memory:", "memory:")
 		must(p.mails.DeleteGroup("mails", "mail"))
 		p.start()
@@ -357,7 +356,7 @@ func TestDrain_GivesUpIfOnlyItsCallerCouldMakeRoom(t *testing.T) {
 func TestPubSubClose_EndsAWaitForRoom(t *testing.T) {
 	for _, passesContext := range []bool{false, true} {
 		path := filepath.Join(t.TempDir(), "events.db")
-		bubble.Test(t, func(t *testing.T) {
+		synctest.Test(t, func(t *testing.T) {
 			p := openPipeline(t, "memory:", "memory:")
 			attempts := make(chan int, 1)
 			for i := range 2 {

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/assert"
@@ -14,14 +15,13 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/private"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 // FI-11. Each bubble begins at the same time, so the second one has a clock that was set back by an hour.
 func TestClock_SetBackStretchesNoWait(t *testing.T) {
 	for _, isKilled := range []bool{false, true} {
 		path := tempPath(t)
-		bubble.Test(t, func(t *testing.T) {
+		synctest.Test(t, func(t *testing.T) {
 			time.Sleep(time.Hour)
 			b, c := connect(t, path, Options{}, small(&fakeDisk{}))
 			for _, order := range []event.Order{event.ByPartition, event.ByKey} {
@@ -44,7 +44,7 @@ func TestClock_SetBackStretchesNoWait(t *testing.T) {
 				kill(b, c)
 			}
 		})
-		bubble.Test(t, func(t *testing.T) {
+		synctest.Test(t, func(t *testing.T) {
 			began := time.Now()
 			view := must(View(path, Options{}))
 			assert.Equal(t, began.Add(time.Minute), must(view.Pending("key", "g", 1))[0].RestsUntil)
@@ -111,14 +111,14 @@ func TestClock_AJumpAheadUndoesAStepBack(t *testing.T) {
 	const month = 30 * 24 * time.Hour
 	path := tempPath(t)
 	var due time.Time
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		time.Sleep(month)
 		b := openTuned(t, path, Options{}, small(&fakeDisk{}))
 		must(b.Create("t", 1))
 		must(b.Send(t.Context(), "t", "x", event.SendOptions{Delay: time.Hour}))
 		due = must(b.Inspect("t")).NextDue
 	})
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		var warnings bytes.Buffer
 		b, c := connect(t, path, Options{Logger: logTo(&warnings)}, small(&fakeDisk{}))
 		other, d := connect(t, path, Options{Logger: logTo(&warnings)}, small(&fakeDisk{}))

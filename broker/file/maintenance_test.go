@@ -3,17 +3,17 @@ package file
 import (
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/assert"
 
 	"github.com/eventbroker/eventbroker/broker/event"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 // The clock is fake, because turns can overlap on a busy machine, and advanceHeader then rightly repeats a sync.
 func TestMaintenance_ManyConnectionsCauseTwoSyncsInATurn(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		var syncs atomic.Int64
 		tuned := quiet(&fakeDisk{observe: func(op diskOp) {
 			if op.kind == "sync" {

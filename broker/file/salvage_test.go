@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/google/go-cmp/cmp"
@@ -19,7 +20,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/codec/codectest"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 const ledgerBlock = 2048
@@ -141,7 +141,7 @@ func TestSalvage_AfterRandomDamage(t *testing.T) {
 	outcomes := map[string]int{}
 	for round := range rounds() {
 		seed := seedAt(t, round)
-		bubble.Test(t, func(t *testing.T) {
+		synctest.Test(t, func(t *testing.T) {
 			l, whole := writeLedgerFile(t, seed)
 			want := l.drainCopy(t, whole)
 			for range 25 {

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/require"
@@ -15,7 +16,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 // The samples have quarantines from level 5 on. In most of them the disk has recovered, because otherwise there would
@@ -80,7 +80,7 @@ func writeDamagedSample(t *testing.T) *sampleWriter {
 // answersOfDamaged returns what a file of [writeDamagedSample] still delivers, and what a salvage keeps of it.
 func answersOfDamaged(t *testing.T, level codec.Level, file []byte) string {
 	r := sampleReader{level: level}
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		time.Sleep(time.Minute)
 		s, _ := storeWith(t, file)
 		r.Broker = openQuietly(t, s.path)

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/assert"
@@ -19,7 +20,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/codec/codectest"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 // A sampleReader makes calls on a sample, and prints the answers. The samples have recorded them, so its calls and
@@ -44,7 +44,7 @@ func (c localClient) Call(_ context.Context, call []byte, _ bool) ([]byte, error
 // answersOf returns the whole content of a file, and its answers to later calls.
 func answersOf(t *testing.T, level codec.Level, file []byte) string {
 	r := sampleReader{level: level}
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		began := time.Now() // the same as for the writer
 		time.Sleep(time.Minute)
 		s, found := storeWith(t, file)

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"log/slog"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/require"
@@ -12,7 +13,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/codec/codectest/sparsetest"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 // From level 8 on, the samples whose names begin with "strained" have rewritten blocks, and records with incidents. At
@@ -122,7 +122,7 @@ func suspectsIn(b *event.Broker, topic string) remote.Suspects {
 // answersOfStrained returns the content of a file of [writeStrainedSample], and its answers to later calls.
 func answersOfStrained(t *testing.T, level codec.Level, file []byte) string {
 	r := sampleReader{level: level}
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		time.Sleep(time.Minute)
 		s, _ := storeWith(t, file)
 		tuned := small(&fakeDisk{})

@@ -5,11 +5,10 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/assert"
-
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 func TestSystem_LocksSeparateTheConnectionsOfOneProcess(t *testing.T) {
@@ -62,7 +61,7 @@ func TestSystem_AWakeUpEndsAllWaits(t *testing.T) {
 func TestSystem_APortableWaitNeedsNoClockOfABubble(t *testing.T) {
 	var word atomic.Uint32
 	time.AfterFunc(10*time.Millisecond, func() { word.Store(1) })
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		began := time.Now()
 		new(portableSystem).wait(&word, 0, time.Second)
 		assert.Zero(t, time.Since(began))

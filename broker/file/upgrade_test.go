@@ -13,6 +13,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/assert"
@@ -23,7 +24,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/codec/codectest"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 var quietly = Options{NoCreate: true, Logger: slog.New(slog.DiscardHandler)}
@@ -45,7 +45,7 @@ func eachOldFile(t *testing.T, pattern string, test func(*testing.T, *oldFile)) 
 		}
 		found++
 		t.Run(name, func(t *testing.T) {
-			bubble.Test(t, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
 				time.Sleep(time.Minute)
 				f := &oldFile{t, tempPath(t), unpack(sample)}
 				f.write(f.sample)

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/assert"
@@ -17,7 +18,6 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/eventbroker/eventbroker/broker"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 func TestMain(m *testing.M) {
@@ -38,7 +38,7 @@ var withWorkers = map[string]Options{
 func withFakeClock(t *testing.T, test func(*testing.T, Options)) {
 	for name, options := range withWorkers {
 		t.Run(name, func(t *testing.T) {
-			bubble.Test(t, func(t *testing.T) { test(t, options) })
+			synctest.Test(t, func(t *testing.T) { test(t, options) })
 		})
 	}
 }

@@ -12,7 +12,6 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/eventbroker/eventbroker/broker"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 // hangingHandler returns a handler that closes begun and then waits for release.
@@ -41,7 +40,7 @@ func TestCloseWaitsForCalls_PS08(t *testing.T) {
 	for name, o := range map[string]Options{"synchronous": {}, "lanes": {Dispatcher: Lanes},
 		"pool": {Dispatcher: Pool}} {
 		t.Run(name, func(t *testing.T) {
-			bubble.Test(t, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
 				b := open(t, o)
 				handler, begun, release := hangingHandler()
 				require.NoError(t, b.Subscribe("t", "a", handler))
@@ -75,7 +74,7 @@ func TestCloseWaitsForCalls_PS08(t *testing.T) {
 }
 
 func TestCloseDoesNotWaitForTimedOutCalls_PS11(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		b := open(t, Options{Dispatcher: Pool, HandlerTimeout: time.Second})
 		handler, begun, release := hangingHandler()
 		require.NoError(t, b.Subscribe("t", "a", handler))

@@ -13,7 +13,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 type panickingError struct{}
@@ -150,7 +149,7 @@ func TestGoexitInAWorker_PS03_PS11(t *testing.T) {
 
 // A worker whose handler calls Goexit after its timeout is not replaced again.
 func TestGoexitAfterTheTimeout_PS11(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		b := open(t, Options{Dispatcher: Pool, Workers: 2, HandlerTimeout: time.Second, MaxAttempts: 1})
 		before := len(b.allWorkers())
 		for _, name := range []string{"a", "b", "c", "d"} {
@@ -198,7 +197,7 @@ func TestHandlerUnsubscribesItself_PS08(t *testing.T) {
 	for name, o := range map[string]Options{"synchronous": {}, "lanes": {Dispatcher: Lanes},
 		"pool": {Dispatcher: Pool}} {
 		t.Run(name, func(t *testing.T) {
-			bubble.Test(t, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
 				b := open(t, o)
 				var during error
 				leaves := record(t, b, "leaves", func(ctx context.Context, _ Message) error {
@@ -289,7 +288,7 @@ func TestContextIsDone_PS08_PS11(t *testing.T) {
 		"timeout":     func(*Broker) { time.Sleep(time.Second) },
 	} {
 		t.Run(name, func(t *testing.T) {
-			bubble.Test(t, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
 				b := open(t, Options{Dispatcher: Pool, HandlerTimeout: time.Second})
 				var got error
 				record(t, b, "a", func(ctx context.Context, m Message) error {

@@ -11,7 +11,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 // idleAfter requires that WaitIdle waits for this time of a fake clock.
@@ -61,7 +60,7 @@ func TestWaitIdleEndsWithTheLastMessage_PS18(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			bubble.Test(t, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
 				b := open(t, Options{}, Retain(1))
 				record(t, b, "a", nil, WithPolicy(Disconnect))
 				publish(t, b, "1")
@@ -83,7 +82,7 @@ func waitIdle(t *testing.T, b *Broker) <-chan error {
 }
 
 func TestCloseEndsWaitIdle_PS18(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		b := open(t, Options{})
 		record(t, b, "a", nil)
 		publish(t, b, "1")
@@ -95,7 +94,7 @@ func TestCloseEndsWaitIdle_PS18(t *testing.T) {
 
 // While WaitIdle waits for one subscription, others get messages.
 func TestWaitIdleWaitsForNewMessages_PS18(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		b := open(t, Options{MaxAttempts: 1})
 		record(t, b, "dead", fail)
 		record(t, b, "leaves", nil, InGroup("g"))
@@ -160,7 +159,7 @@ func TestWaitIdleInAHandler_PS18(t *testing.T) {
 
 // A message that has become a dead letter is not waited for, even if its handler still runs.
 func TestWaitIdleAfterHandlerTimeout_PS11_PS18(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		b := open(t, Options{Dispatcher: Pool, HandlerTimeout: time.Second, MaxAttempts: 1})
 		returns := make(chan struct{})
 		defer close(returns)

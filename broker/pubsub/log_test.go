@@ -14,8 +14,6 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 // A testLog keeps the lines of the default logger, without their time.
@@ -101,7 +99,7 @@ func TestNoHandlerBeginsAfterUnsubscribe_PS08(t *testing.T) {
 }
 
 func TestLog_HasALimitForEachSubscription_PS20(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		b := open(t, Options{MaxAttempts: 20})
 		log := captureLog(t, b)
 		record(t, b, "a", fail)
@@ -127,7 +125,7 @@ func TestLog_HasALimitForEachSubscription_PS20(t *testing.T) {
 }
 
 func TestLog_HasATimeoutWhileTheHandlerHangs_PS20(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		b := open(t, Options{Dispatcher: Pool, HandlerTimeout: time.Second, MaxAttempts: 1})
 		log := captureLog(t, b)
 		release := make(chan error)
@@ -152,7 +150,7 @@ func (l stuckLog) Write(line []byte) (int, error) {
 }
 
 func TestLog_CloseWaitsForTheLineOfATimeoutButNotForEver_PS20(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		b := open(t, Options{Dispatcher: Pool, HandlerTimeout: time.Second, MaxAttempts: 1})
 		log := make(stuckLog)
 		defer slog.SetDefault(slog.Default())

@@ -12,7 +12,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker/pubsub/engine"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 func TestPublishDelivers_PS11(t *testing.T) {
@@ -93,7 +92,7 @@ func TestSeekAndRedeliverEndBackoff_PS09_PS17(t *testing.T) {
 
 // A handler that hangs occupies its worker only until the timeout.
 func TestHandlerPastItsTimeout_PS11(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		b := open(t, Options{Dispatcher: Pool, Workers: 1, HandlerTimeout: time.Second})
 		release := make(chan struct{})
 		slow := record(t, b, "slow", func(context.Context, Message) error {
@@ -128,7 +127,7 @@ func TestHandlerPastItsTimeout_PS11(t *testing.T) {
 
 // More handlers hang than there are workers.
 func TestTimedOutWorkersAreReplaced_PS11(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		b := open(t, Options{Dispatcher: Pool, Workers: 2, HandlerTimeout: time.Second, MaxAttempts: 1})
 		before := len(b.allWorkers())
 		var recorders []*recorder
@@ -158,7 +157,7 @@ func TestTimedOutWorkersAreReplaced_PS11(t *testing.T) {
 // If a delivery times out before its worker calls the handler, the handler is
 // not called: Close may already wait for the worker.
 func TestTimedOutBeforeItsHandler_PS11(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		e, err := engine.New(engine.Options{Dispatcher: Pool, HandlerTimeout: time.Second})
 		require.NoError(t, err)
 		_, err = e.CreateTopic("t", engine.TopicOptions{})
@@ -205,7 +204,7 @@ func TestAGroupGetsTheMessageOfAMemberThatHasLeft_PS08(t *testing.T) {
 // A worker that goes on with the next message must not keep the other subscriptions waiting, and each message has the
 // whole timeout.
 func TestSubscriptionsOfAPoolTakeTurns_PS11(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		b := open(t, Options{Dispatcher: Pool, Workers: 1, HandlerTimeout: time.Second})
 		var order []string
 		subscribe := func(name string) {
@@ -226,7 +225,7 @@ func TestSubscriptionsOfAPoolTakeTurns_PS11(t *testing.T) {
 
 // The second message follows the first one at once, and its handler hangs.
 func TestAMessageThatFollowsAtOnceMakesRoomAndTimesOut_PS11_PS13(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		o := Options{Dispatcher: Pool, HandlerTimeout: time.Minute, BlockTimeout: time.Hour, MaxAttempts: 1}
 		b := open(t, o, Retain(2))
 		hang := make(chan struct{})

@@ -10,7 +10,7 @@ go_race_test() { go_test -race -buildmode=default "$@"; }
 # packages_with_threads prints the brokers' packages. It leaves out the pub-sub file, and packages with one goroutine.
 packages_with_threads() {
     local single='assign|address|base|buildlib|cmdline|codec|generate|inspect|machine|membername|namelist|offsetlog|snapshot|stored|textfile'
-    go list ./broker/... ./cabi/... ./conformance/kit/bubble | grep -vE "/(pubsub/disk|$single)(/|$)"
+    go list ./broker/... ./cabi/... | grep -vE "/(pubsub/disk|$single)(/|$)"
 }
 
 # with_rounds ROUNDS OPTION...: runs the long form of Go's random tests.

@@ -15,6 +15,7 @@ def go_modules():
     go_repository(name = "com_github_nats_io_nats_go", importpath = "github.com/nats-io/nats.go")
     go_repository(name = "com_github_nats_io_nkeys", importpath = "github.com/nats-io/nkeys")
     go_repository(name = "com_github_nats_io_nuid", importpath = "github.com/nats-io/nuid")
+    go_repository(name = "com_github_pandatix_go_abnf", importpath = "github.com/pandatix/go-abnf")
     go_repository(name = "com_github_prometheus_client_golang", importpath = "github.com/prometheus/client_golang")
     go_repository(name = "com_github_prometheus_client_model", importpath = "github.com/prometheus/client_model")
     go_repository(name = "com_github_prometheus_common", importpath = "github.com/prometheus/common")

@@ -19,7 +19,6 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 func get(h http.Handler, path string) *httptest.ResponseRecorder {
@@ -57,7 +56,7 @@ func withGroup(g event.GroupStatus, due time.Time) func() (map[string]event.Topi
 }
 
 func TestMetrics(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		text := get(Handler(withGroup(event.GroupStatus{
 			Members:      []string{"secret-1", "secret-2"},
 			Lag:          12,
@@ -139,7 +138,7 @@ func TestAges(t *testing.T) {
 }
 
 func TestAnOverdueRecordWaitsForEachGroup(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		status := event.TopicStatus{NextDue: time.Now().Add(-time.Hour), Groups: []event.GroupStatus{{Name: "g"}}}
 		inspect := func() (map[string]event.TopicStatus, error) {
 			return map[string]event.TopicStatus{"t": status}, nil
@@ -177,7 +176,7 @@ func TestHealth_HidesTheError(t *testing.T) {
 }
 
 func TestHandler_ABrokerThatHangsGetsOneCall(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		var calls atomic.Int64
 		release := make(chan struct{})
 		h := Handler(func() (map[string]event.TopicStatus, error) {
@@ -213,7 +212,7 @@ func TestHandler_ABrokerThatHangsGetsOneCall(t *testing.T) {
 
 // A request that shares a call has its own 5 seconds, although an earlier request gives up on that call.
 func TestHealth_WaitsItsWholeTimeForASharedCall(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		h := Handler(func() (map[string]event.TopicStatus, error) {
 			time.Sleep(callTimeout + time.Second)
 			return nil, nil
@@ -238,7 +237,7 @@ func (d *deadlineRecorder) SetWriteDeadline(t time.Time) error {
 }
 
 func TestHandler_LimitsTheTimeOfASlowReader(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		w := &deadlineRecorder{ResponseRecorder: httptest.NewRecorder()}
 		h := Handler(withGroup(event.GroupStatus{}, time.Time{}), nil)
 		h.ServeHTTP(w, httptest.NewRequest(http.MethodGet, "/metrics", nil))

@@ -11,6 +11,7 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/assert"
@@ -22,7 +23,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/archive"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/codec/codectest"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 // firstSample is the oldest backup of a cluster. A sample never changes; see [codec.Level].
@@ -170,7 +170,7 @@ func TestSamples_StayReadable(t *testing.T) {
 		if level < codec.DueFirst { // the send of this ticket first publishes a due record
 			want = strings.Replace(want, "ticket forgotten 5 false", "ticket forgotten 6 false", 1)
 		}
-		bubble.Test(t, func(t *testing.T) {
+		synctest.Test(t, func(t *testing.T) {
 			time.Sleep(time.Until(content.Time) + time.Minute) // with the real clock, ids and the history would expire
 			got := answersOf(open(t, copyTo(t, Home{Path: path}, newFile(t), Changes{WithoutMessages: true})), level)
 			if level == codec.Archives { // the progress rules deliver their redeliveries in another order

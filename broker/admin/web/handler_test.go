@@ -14,6 +14,7 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/assert"
@@ -25,7 +26,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/event/private"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 const (
@@ -409,7 +409,7 @@ func TestCount_KeepsFewTickets(t *testing.T) {
 }
 
 func TestOverview_IsNewAfterASecondOrAChange(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		s := newSite(t, 1, web.Options{})
 		group := func() admin.Group { return s.ask("GET", "overview").Topics[0].Groups[0] }
 		assert.Zero(t, group().DeadLetters)
@@ -440,7 +440,7 @@ func (c *silentClient) Call(context.Context, []byte, bool) ([]byte, error) {
 
 func TestSilentBroker_CollectsFewCalls(t *testing.T) {
 	for query, calls := range map[string]int64{"overview": 1, "pending" + billing: 8} {
-		bubble.Test(t, func(t *testing.T) {
+		synctest.Test(t, func(t *testing.T) {
 			client := &silentClient{release: make(chan struct{})}
 			s := siteOf(t, private.NewRemote(client, broker.Limits{}), web.Options{})
 			start := time.Now()

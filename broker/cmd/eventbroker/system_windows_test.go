@@ -7,13 +7,13 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sys/windows"
 
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 	"github.com/eventbroker/eventbroker/conformance/kit/natstest"
 )
 
@@ -46,7 +46,7 @@ func TestEventsOfTheConsoleEndTheCommandInOrder(t *testing.T) {
 }
 
 func TestAnInputThatCtrlCHasEndedIsIncomplete(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		ctx, interrupt := context.WithCancel(t.Context())
 		_, err := io.ReadAll(delayedEnd{ctx})
 		require.NoError(t, err)

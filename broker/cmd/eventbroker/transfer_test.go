@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/assert"
@@ -14,7 +15,6 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/admin/transfer"
 	"github.com/eventbroker/eventbroker/broker/file"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 func TestBackupRestoreAndCopy(t *testing.T) {
@@ -109,7 +109,7 @@ func TestBackup_PrintsUTCInJSON(t *testing.T) {
 }
 
 func TestProgressLine(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		show := func(isTerminal bool, each time.Duration) string {
 			var text strings.Builder
 			line := startProgress(&text, isTerminal)

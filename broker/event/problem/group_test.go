@@ -5,13 +5,13 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/assert"
 
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/event/problem"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 func TestProblems_FindsAHungHandler(t *testing.T) {
@@ -108,7 +108,7 @@ func TestProblems_FindsAFullWindow(t *testing.T) {
 }
 
 func TestProblems_FindsRecordsWithoutAReader(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		s := newShop(t, 2)
 		assert.Empty(t, s.problems())
 		s.send("a")
@@ -165,7 +165,7 @@ func TestProblems_ARecordWithoutAKeyHoldsUpNoOther(t *testing.T) {
 
 func TestProblems_FindsALongBackoffBehindShortOnes(t *testing.T) {
 	for _, short := range []int{4, 999, 1000} {
-		bubble.Test(t, func(t *testing.T) {
+		synctest.Test(t, func(t *testing.T) {
 			s := newShop(t, 2000)
 			must(s.JoinWith("t", "g", "m", event.Rules{Order: event.ByKey, Backoff: time.Second}))
 			for range short {
@@ -224,7 +224,7 @@ func TestProblems_ExplainsALateRetry(t *testing.T) {
 }
 
 func TestProblems_AdvisesOnARecordWhoseHandlersAllHang(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		s := newShop(t, 10)
 		s.send("yacht")
 		service := must(s.Serve("t", "g", func(context.Context, *event.HeldRecord) error {

@@ -3,10 +3,10 @@ package problem_test
 import (
 	"fmt"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/event"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 // The limits of package problem.
@@ -66,6 +66,6 @@ func (s shop) problems() (lines []string) {
 
 func inEachOrder(t *testing.T, test func(*testing.T, event.Order)) {
 	for _, order := range []event.Order{event.ByPartition, event.ByKey} {
-		t.Run(string(order), func(t *testing.T) { bubble.Test(t, func(t *testing.T) { test(t, order) }) })
+		t.Run(string(order), func(t *testing.T) { synctest.Test(t, func(t *testing.T) { test(t, order) }) })
 	}
 }

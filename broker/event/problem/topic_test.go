@@ -13,7 +13,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/event/problem"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 func TestProblems_FindsAnOverdueRecord(t *testing.T) {
@@ -39,7 +38,7 @@ func TestProblems_FindsAnOverdueRecord(t *testing.T) {
 }
 
 func TestProblems_BlamesNoFastGroupForAnOverdueRecord(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		s := newShop(t, 2)
 		must(s.JoinWith("t", "fast", "m", event.Rules{}))
 		must(s.CreateGroup("t", "slow"))
@@ -111,7 +110,7 @@ func TestProblems_FindsIDsThatKeepTheBrokerFull(t *testing.T) {
 }
 
 func TestProblems_FindsATopicThatABatchBlocks(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		s := newShop(t, 3)
 		must(s.JoinWith("t", "g", "m", event.Rules{}))
 		s.send("a")

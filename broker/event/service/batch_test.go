@@ -2,13 +2,13 @@ package service
 
 import (
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 // Only bindings wait in slices, so the cases in Go leave no batch incomplete between two calls.
@@ -257,7 +257,7 @@ func TestBatch_ThatIsOverdueReplacesOneWorker(t *testing.T) {
 }
 
 func TestCheckBatches_RefusesPrefetchBeforeTheJoin(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		assert.ErrorContains(t, newRig(t, Options{Prefetch: 1}, Group{}).CheckBatches(1, 0), "prefetch")
 	})
 }

@@ -11,7 +11,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker/notice"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 // A quietMember has nothing to say about its group, and panics in all other calls.
@@ -140,7 +139,7 @@ func (m *listMember) Fetch(
 
 // withList runs a test with a fake clock on a service of a file that has joined.
 func withList(t *testing.T, o Options, test func(*testing.T, *Service, *listMember)) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		m := &listMember{records: make(chan Record, 2*maxSettlements)}
 		o.SetDefaults()
 		s := New(m, Group{Broker: m, Home: "file"}, o)

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/assert"
@@ -11,7 +12,6 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 func TestNext_AcknowledgesAlthoughTheNextRecordIsDamaged(t *testing.T) {
@@ -208,7 +208,7 @@ func TestTryNext_LeavesAllButAPlainAcknowledgementToAThread(t *testing.T) {
 		r.NextBatch(1, 0, 1, 0, Forever, 0)
 		assert.True(t, r.TryNext(1, 0, Forever).WouldWait)
 	})
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		assert.True(t, newRig(t, Options{Loop: true}, Group{}).join().TryNext(1, 0, 0).End, "memory never waits")
 	})
 }

@@ -10,8 +10,6 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 const fakeRoundTrip = 10 * time.Millisecond
@@ -103,7 +101,7 @@ type prefetchRig struct {
 }
 
 func withPrefetch(t *testing.T, o Options, test func(*testing.T, *prefetchRig)) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		m := &distantMember{supply: 1 << 30, outcomes: map[int64]Outcome{}}
 		o.SetDefaults()
 		r := &prefetchRig{Service: New(m, Group{Broker: m, Home: "file"}, o), member: m}

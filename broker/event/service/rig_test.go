@@ -17,7 +17,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker/holder"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 	"github.com/eventbroker/eventbroker/broker/notice"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 const tick = time.Millisecond
@@ -264,7 +263,7 @@ func (r rig) join() rig {
 
 // withRig runs a test with a fake clock on a service of a cluster that has joined.
 func withRig(t *testing.T, o Options, test func(*testing.T, rig)) {
-	bubble.Test(t, func(t *testing.T) { test(t, newRig(t, o, Group{Topic: "t", Home: "cluster"}).join()) })
+	synctest.Test(t, func(t *testing.T) { test(t, newRig(t, o, Group{Topic: "t", Home: "cluster"}).join()) })
 }
 
 // begin lets a worker take a new record. The deliveries count from 1.

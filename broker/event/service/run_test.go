@@ -11,7 +11,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 // busyServices returns services whose workers hold the delivery 1.
@@ -51,7 +50,7 @@ func beginRun(ctx context.Context, t *testing.T, caller Caller, services ...*Ser
 var errFirst, errSecond = errors.New("first"), errors.New("second")
 
 func TestRun_StopsTheOthersWhileTheFailedServiceStillHasAHandler(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		s := busyServices(t, 2)
 		_, result := beginRun(t.Context(), t, Caller{}, s...)
 		s[1].FailWorker(0, errFirst)
@@ -66,7 +65,7 @@ func TestRun_StopsTheOthersWhileTheFailedServiceStillHasAHandler(t *testing.T) {
 }
 
 func TestRun_KnowsWhichServiceFailedFirstBeforeTheCall(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		s := busyServices(t, 3)
 		s[1].FailWorker(1, errFirst)
 		s[0].FailWorker(1, errSecond)
@@ -77,7 +76,7 @@ func TestRun_KnowsWhichServiceFailedFirstBeforeTheCall(t *testing.T) {
 }
 
 func TestRun_ReturnsAFailureDuringTheStop(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		s := busyServices(t, 1)
 		run, result := beginRun(t.Context(), t, Caller{}, s...)
 		run.Stop()
@@ -88,7 +87,7 @@ func TestRun_ReturnsAFailureDuringTheStop(t *testing.T) {
 }
 
 func TestRun_DoesNotWaitForHandlersThatWereGivenUp(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		s := busyServices(t, 2)
 		_, result := beginRun(t.Context(), t, Caller{}, s...)
 		s[0].Close()
@@ -98,7 +97,7 @@ func TestRun_DoesNotWaitForHandlersThatWereGivenUp(t *testing.T) {
 }
 
 func TestRun_AnAbandonedWaitStopsNothing(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		s := busyServices(t, 1)
 		ctx, abandon := context.WithCancel(t.Context())
 		_, result := beginRun(ctx, t, Caller{}, s...)
@@ -110,7 +109,7 @@ func TestRun_AnAbandonedWaitStopsNothing(t *testing.T) {
 
 // The handlers of two services would wait for each other, until the first has ended its run.
 func TestRun_RefusesACycleOnlyWhileItExists(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		s := busyServices(t, 2)
 		inFirst := Caller{Service: s[0], Delivery: 1}
 		inSecond := Caller{Service: s[1], Delivery: 1}

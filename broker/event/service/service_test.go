@@ -2,6 +2,7 @@ package service
 
 import (
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/assert"
@@ -9,11 +10,10 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/notice"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 func TestJoin_CanBeRepeatedOnlyAfterAFailure(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		r := newRig(t, Options{}, Group{})
 		r.m.fails("join", errFirst)
 		_, err := r.Join(t.Context())
@@ -25,7 +25,7 @@ func TestJoin_CanBeRepeatedOnlyAfterAFailure(t *testing.T) {
 }
 
 func TestService_RefusesCallsBeforeItsJoinAndOfAnotherKind(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		loop := newRig(t, Options{Loop: true}, Group{Home: "file"})
 		assert.Equal(t, errNotJoined, loop.Next(1, 0, Forever, 0).Err)
 		assert.Equal(t, Step{End: true}, loop.NextBatch(1, 0, 1, 0, Forever, 0))
@@ -43,7 +43,7 @@ func TestService_RefusesCallsBeforeItsJoinAndOfAnotherKind(t *testing.T) {
 }
 
 func TestJoin_CarriesOutWhatCameDuringIt(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		stopped := newRig(t, Options{}, Group{})
 		stopped.m.during("join", stopped.Stop)
 		assert.Equal(t, []string{"join", "hurry", "leave"}, stopped.join().m.made("join", "hurry", "leave"))
@@ -58,7 +58,7 @@ func TestJoin_CarriesOutWhatCameDuringIt(t *testing.T) {
 
 // A binding may implement Member without the optional interfaces.
 func TestService_NeedsNoOptionalInterface(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		m := &listMember{records: make(chan Record, 1)}
 		o := retriesByTime
 		o.Prefetch = 1
@@ -78,7 +78,7 @@ func TestService_NeedsNoOptionalInterface(t *testing.T) {
 }
 
 func TestJoin_LosesNoWarningToAnother(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		r := newRig(t, Options{Workers: 65}, Group{})
 		r.m.warning = &notice.Entry{Message: "about the group"}
 		entry, _ := r.Join(t.Context())
@@ -89,7 +89,7 @@ func TestJoin_LosesNoWarningToAnother(t *testing.T) {
 
 // Otherwise the process would keep each service and its broker for ever.
 func TestFamilies_ForgetAServiceThatHasLeft(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		group := Group{Broker: t}
 		first := newRig(t, Options{}, group).join()
 		second := newRig(t, Options{}, group).join()

@@ -12,7 +12,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 	"github.com/eventbroker/eventbroker/broker/notice"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 // A slowMember needs a second for each call, as a cluster might, and always has a record. Cases check
@@ -92,7 +91,7 @@ func TestStop_BesideCallsInProgress(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			bubble.Test(t, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
 				m := &slowMember{done: make(chan string, 10)}
 				s := New(m, Group{}, Options{Flush: true})
 				_, err := s.Join(t.Context())

@@ -2,11 +2,10 @@ package service
 
 import (
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/assert"
-
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 // SV-14.
@@ -29,7 +28,7 @@ func TestHolding_IsHandedOverOnlyIfBothMembersSeeTheSameDelivery(t *testing.T) {
 		"their outage":        {[]Partition{moved}, []Partition{owned}, "theirs", false, false},
 		"my outage":           {[]Partition{moved}, []Partition{owned}, "mine", false, false},
 	} {
-		bubble.Test(t, func(t *testing.T) {
+		synctest.Test(t, func(t *testing.T) {
 			theirs := newRig(t, Options{}, Group{})
 			mine := newRig(t, Options{}, Group{})
 			theirs.m.backlog.Partitions = test.theirs
@@ -46,7 +45,7 @@ func TestHolding_IsHandedOverOnlyIfBothMembersSeeTheSameDelivery(t *testing.T) {
 
 // SV-14.
 func TestSiblings_KnowWhatAThreadHoldsInOtherLoops(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		group := Group{Broker: t, Home: "file"}
 		outer := newRig(t, Options{Loop: true}, group).join()
 		inner := newRig(t, Options{Loop: true}, group).join()
@@ -61,7 +60,7 @@ func TestSiblings_KnowWhatAThreadHoldsInOtherLoops(t *testing.T) {
 
 // SV-14. After the loop's call has returned, the thread may work on the outer record again.
 func TestTakeOver_TakesNothingAfterItsEnd(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		outer := newRig(t, Options{Loop: true}, Group{}).join()
 		inner := newRig(t, Options{Loop: true}, Group{}).join()
 		outer.m.backlog.Partitions = []Partition{{}, {InFlight: 1}}

@@ -2,12 +2,12 @@ package service
 
 import (
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/assert"
 
 	"github.com/eventbroker/eventbroker/broker/notice"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 func twoParts() []Unlogged {
@@ -33,7 +33,7 @@ func TestUnlogged_ConfirmsEachPartOnceAndOnlyWhenItIsLogged(t *testing.T) {
 
 // SV-31.
 func TestUnlogged_AServiceThatStopsAtOnceLogsTheListBeforeItLeaves(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		r := newRig(t, Options{}, Group{})
 		r.m.unlogged = twoParts()
 		r.Stop()

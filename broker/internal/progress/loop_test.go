@@ -13,7 +13,6 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/eventbroker"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 // Four processes are killed after a stop, and three without. Each successor already waits in its loop.
@@ -23,7 +22,7 @@ func TestLoops_TellAStopFromACrash(t *testing.T) {
 			var log strings.Builder
 			defer slog.SetDefault(slog.Default())
 			slog.SetDefault(slog.New(slog.NewTextHandler(&log, nil)))
-			bubble.Test(t, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
 				h := kind.open(t, eventbroker.Options{})
 				attempts := make(chan int, 9)
 				b, stop := startLoop(t, h, attempts)

@@ -6,11 +6,11 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/eventbroker"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -33,7 +33,7 @@ type simulation struct {
 
 // simulate runs the plan on a fake clock.
 func simulate(t *testing.T, kind homeKind, p plan) (v verdict) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		var options eventbroker.Options
 		if p.has(fullBroker) {
 			options.MaxBytes = smallMaxBytes

@@ -6,12 +6,11 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 const syncTime = 2 * time.Millisecond
@@ -54,7 +53,7 @@ func withFakeClock(t *testing.T, test func(*testing.T, *slowLog)) {
 	if runtime.GOOS == "windows" {
 		t.Skip("the stopwatch of Windows is real")
 	}
-	bubble.Test(t, func(t *testing.T) { test(t, newSlowLog()) })
+	synctest.Test(t, func(t *testing.T) { test(t, newSlowLog()) })
 }
 
 func TestSyncer_ALoneSenderWaitsOnlyForItsSyncs(t *testing.T) {

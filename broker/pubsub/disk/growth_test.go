@@ -17,7 +17,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/wal"
 	"github.com/eventbroker/eventbroker/broker/pubsub/disk"
 	"github.com/eventbroker/eventbroker/broker/pubsub/engine"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 func sizeOf(path string) int64 { return must(os.Stat(path)).Size() }
@@ -110,7 +109,7 @@ func TestCompaction_Shrinks(t *testing.T) {
 
 // Calls go on while a compaction waits for the disk. They wait only when they are far ahead of it.
 func TestCompaction_SlowDisk(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		d := newSlowDisk()
 		j := must(d.openQuiet(newPath(t), disk.Options{NoSync: true}))
 		require.NoError(t, j.CreateTopic("t", engine.TopicOptions{Retain: 1}))
@@ -133,7 +132,7 @@ func TestCompaction_SlowDisk(t *testing.T) {
 
 // While the log moves to the front, the header still names the old frames behind it. A long message goes around them.
 func TestCompaction_KeepsTheOldLog(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		path := newPath(t)
 		d := newSlowDisk()
 		j := must(d.openSmall(path, disk.Options{NoSync: true}))

@@ -12,7 +12,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 // open returns an engine with the topic t.
@@ -194,7 +193,7 @@ func TestWakeUpIsNotLost(t *testing.T) {
 
 // The timer of a backoff that Drain has ended must not end the next backoff.
 func TestBackoffTimerEndsOnlyItsOwnBackoff(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		e := open(t, Options{Dispatcher: Pool})
 		subscribe(t, e, "a")
 		publish(t, e, "x")
@@ -217,7 +216,7 @@ func TestBackoffTimerEndsOnlyItsOwnBackoff(t *testing.T) {
 
 // With one worker, settling a delivery wakes a waiting thread.
 func TestSettlingWakesAnotherThread(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		e := open(t, Options{Dispatcher: Pool, Workers: 1})
 		subscribe(t, e, "a")
 		subscribe(t, e, "b")

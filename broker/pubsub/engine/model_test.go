@@ -15,7 +15,6 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/eventbroker/eventbroker/broker"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 // Random calls must have the same results on the engine and on the model. After
@@ -41,7 +40,7 @@ func TestPoolAgreesWithTheModel(t *testing.T) {
 
 // checkModel runs in a synctest bubble, where time passes only in stateMachine.wait.
 func checkModel(t *testing.T, draw func(*rapid.T) Options) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		for range 3 {
 			rapid.Check(struct{ rapid.TB }{t}, func(t *rapid.T) {
 				options := draw(t)

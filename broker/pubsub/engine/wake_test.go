@@ -7,8 +7,6 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 // take returns a delivery that must be ready.
@@ -42,7 +40,7 @@ func TestPublishWakesTheThreadThatStillWaits(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			bubble.Test(t, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
 				e := open(t, Options{Dispatcher: Pool, Workers: 2})
 				subscribe(t, e, "a")
 				publish(t, e, "x")
@@ -93,7 +91,7 @@ func TestMessageMovesToTheLaneOfTheNextMember(t *testing.T) {
 // Confirm has a short way for a message that is followed by another one.
 func TestConfirmationResetsAttemptsAndBackoff(t *testing.T) {
 	for _, hasBacklog := range []bool{false, true} {
-		bubble.Test(t, func(t *testing.T) {
+		synctest.Test(t, func(t *testing.T) {
 			e := open(t, Options{Dispatcher: Lanes})
 			lane := subscribe(t, e, "a")
 			retry := func(d *Delivery) *Delivery {

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"strconv"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/assert"
@@ -17,7 +18,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/file"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 	"github.com/eventbroker/eventbroker/conformance/kit/natstest"
 )
 
@@ -73,7 +73,7 @@ func TestMemory(t *testing.T) {
 	h := home{connect: connect, isInMemory: true, tick: 100 * time.Millisecond, steps: 150}
 	checked := map[*promise]int{}
 	forSeeds(t, 50, func(t *testing.T, seed uint64) {
-		bubble.Test(t, func(t *testing.T) { play(t, h, seed, checked) })
+		synctest.Test(t, func(t *testing.T) { play(t, h, seed, checked) })
 	})
 	if os.Getenv("EVENTBROKER_SEED") == "" && !t.Failed() {
 		for _, p := range promises {
@@ -97,7 +97,7 @@ func TestFile(t *testing.T) {
 			return connections
 		}
 		h := home{connect: connect, tick: 100 * time.Millisecond, steps: 150}
-		bubble.Test(t, func(t *testing.T) { play(t, h, seed, map[*promise]int{}) })
+		synctest.Test(t, func(t *testing.T) { play(t, h, seed, map[*promise]int{}) })
 	})
 }
 

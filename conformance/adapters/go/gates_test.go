@@ -2,14 +2,14 @@ package main
 
 import (
 	"testing"
+	"testing/synctest"
 	"time"
 
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 	"github.com/stretchr/testify/assert"
 )
 
 func TestGates_OnlyTheFirstFailureWaits(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		reached := gateOperations(t.Context())["reached"].(func(string, int) error)
 		began := time.Now()
 		assert.Error(t, reached("a", 1))

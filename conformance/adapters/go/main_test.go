@@ -7,9 +7,9 @@ import (
 	"log/slog"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 	"github.com/eventbroker/eventbroker/conformance/kit/wire"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -76,7 +76,7 @@ func (l lateLog) Handle(ctx context.Context, r slog.Record) error {
 func TestServe_TheEndOfAServiceIsNotLoggedIntoTheNextCase(t *testing.T) {
 	slog.SetDefault(slog.New(lateLog{logged}))
 	defer slog.SetDefault(slog.New(logged))
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		ask(t, `{"id":1,"system":"event","new":[2],"threads":[[["create","t",1],["serve","s","t","g",[]],`+
 			`["delete_topic","t"],["until",["running","s"],false]]]}`)
 		logged.empty()

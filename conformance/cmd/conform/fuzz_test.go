@@ -7,9 +7,9 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 	"github.com/eventbroker/eventbroker/conformance/kit/runner"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -101,7 +101,7 @@ func TestFuzz_ExitCodes(t *testing.T) {
 }
 
 func TestProgress_ALineAMinute(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		var b bytes.Buffer
 		p := progressTo(&b, 100, 0)
 		p.at(10)
@@ -114,7 +114,7 @@ func TestProgress_ALineAMinute(t *testing.T) {
 }
 
 func TestProgress_OfCases(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		var b bytes.Buffer
 		p := progressOf(&b, 100, "cases")
 		time.Sleep(20 * time.Second)

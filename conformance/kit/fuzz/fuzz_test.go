@@ -8,13 +8,13 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/adapter"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 	"github.com/eventbroker/eventbroker/conformance/kit/fuzz"
 	"github.com/eventbroker/eventbroker/conformance/kit/model"
 	"github.com/eventbroker/eventbroker/conformance/kit/runner"
@@ -140,7 +140,7 @@ func TestRun_ExitCodes(t *testing.T) {
 
 // A run may have a time limit. The test uses a fake clock.
 func TestRun_ForATime(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		slow := func(system string, args []any, options map[string]any) (model.System, error) {
 			time.Sleep(time.Second)
 			return model.New(system, args, options)

@@ -4,10 +4,10 @@ import (
 	"errors"
 	"slices"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/adapter"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 	"github.com/eventbroker/eventbroker/conformance/kit/runner"
 	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 	"github.com/stretchr/testify/assert"
@@ -62,7 +62,7 @@ func TestFindFlaky(t *testing.T) {
 		"it is slow":              {nil, taking(time.Second), runner.Pass, 61},
 		"it is very slow":         {nil, taking(time.Hour), runner.Pass, 3},
 	} {
-		bubble.Test(t, func(t *testing.T) {
+		synctest.Test(t, func(t *testing.T) {
 			found, runs := findFlaky(t, tc.needs, tc.answer)
 			assert.Equal(t, []runner.Verdict{tc.verdict}, verdicts(found), why)
 			assert.InDelta(t, tc.runs, runs, float64(tc.runs/10), why)

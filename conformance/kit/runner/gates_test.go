@@ -4,10 +4,10 @@ import (
 	"context"
 	"slices"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/adapter"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/eventbroker/eventbroker/conformance/kit/runner"
 	"github.com/eventbroker/eventbroker/conformance/kit/surface"
@@ -56,7 +56,7 @@ func runGated(
 	g.hello = adapter.Hello{Systems: []string{"pubsub"}, Features: []string{surface.PubSubThreads}}
 	s := runner.Surface{Name: "fake", Start: func(context.Context) (runner.Adapter, error) { return g, nil }}
 	o.Locate = true
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		began := time.Now()
 		r = runner.Run(t.Context(), []runner.Surface{s}, cases, o)[0]
 		took = time.Since(began)

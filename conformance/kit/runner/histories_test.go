@@ -4,11 +4,11 @@ import (
 	"context"
 	"slices"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/adapter"
 	"github.com/eventbroker/eventbroker/conformance/kit/adapter/adaptertest"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/eventbroker/eventbroker/conformance/kit/runner"
 	"github.com/eventbroker/eventbroker/conformance/kit/surface"
@@ -157,7 +157,7 @@ func TestRun_ThreadsThatDoNotMeetForSomeTime(t *testing.T) {
 		4 * time.Second: {runner.Pass, 4*time.Second + 50*time.Millisecond},
 		time.Hour:       {runner.Incomplete, overlapTime + time.Second}, // the second case makes only its 100 rounds
 	} {
-		bubble.Test(t, func(t *testing.T) {
+		synctest.Test(t, func(t *testing.T) {
 			began := time.Now()
 			f := &fake{hello: hello, do: func(r adapter.Request) (adapter.Response, error) {
 				defer time.Sleep(10 * time.Millisecond)

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/assert"
@@ -14,7 +15,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 const kib = 1 << 10
@@ -226,7 +226,7 @@ func TestHistory_AnExpiredSegmentGoesWhenTheGroupHasPassedIt(t *testing.T) {
 
 // EX-46. Calls hide an expired segment, so only its bytes show whether a timer has dropped it.
 func TestHistory_FreesItsMemoryWithoutACall(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		b, topic := newTopic(t)
 		block.Must(b.CreateGroup("t", "g", base.ByPartition))
 		block.Must(b.Retain("t", forASecond))

@@ -12,7 +12,6 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 // newTopic returns a broker in memory and its topic t, which has one partition.
@@ -56,7 +55,7 @@ func TestSeek_WakesTheHolderOfTheDelivery(t *testing.T) {
 }
 
 func TestWaitIdle_LearnsOfADelayedRecord(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		b, topic := newTopic(t)
 		block.Must(b.CreateGroup("t", "g", base.ByPartition))
 		block.Must(topic.Publish(0, "x"))
@@ -72,7 +71,7 @@ func TestWaitIdle_LearnsOfADelayedRecord(t *testing.T) {
 
 // EX-23
 func TestNext_IsWokenByTheNextRecordOfAKey(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		b, topic := newTopic(t)
 		first := joinNew(topic, "first", base.ByKey)
 		second := joinNew(topic, "second", base.ByKey)
@@ -114,7 +113,7 @@ func TestWaitIdle_EndsIfTheGroupIsIdleForAMoment(t *testing.T) {
 }
 
 func TestSetPaused_EndsAWaitThatAsksForIt(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		b, topic := newTopic(t)
 		block.Must(b.CreateGroup("t", "g", base.ByPartition))
 		block.Must(topic.Publish(0, "x"))
@@ -136,7 +135,7 @@ func waitFor(ctx context.Context, c *Consumer) (records *[]base.ConsumerRecord) 
 
 // EX-23
 func TestNext_IsWokenWhenAFullWindowOpens(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		_, topic := newTopic(t)
 		busy := joinNew(topic, "busy", base.ByKey)
 		block.Must(topic.Publish(0, "a"))

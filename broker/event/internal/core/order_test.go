@@ -2,18 +2,18 @@ package core
 
 import (
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/assert"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 )
 
 // EX-54
 func TestRemovePending_WakesTheWorkerForTheNextRecord(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		b, topic := newTopic(t)
 		c := joinNew(topic, "m", base.ByPartition)
 		next := func(settlements ...base.Settlement) []base.ConsumerRecord {

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"sync"
 	"testing"
+	"testing/synctest"
 
 	"github.com/eventbroker/eventbroker/cases"
-	"github.com/eventbroker/eventbroker/conformance/kit/bubble"
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/eventbroker/eventbroker/conformance/kit/profile"
 	"github.com/eventbroker/eventbroker/conformance/kit/runner"
@@ -85,7 +85,7 @@ func run(t *testing.T, d design) (report runner.Report) {
 		Profiles: profile.Selection{profile.Core},
 		Start:    func(context.Context) (runner.Adapter, error) { return inProcess{d}, nil },
 	}
-	bubble.Test(t, func(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
 		report = runner.Run(t.Context(), []runner.Surface{s}, selected, runner.Options{FirstFailure: true})[0]
 	})
 	return report
