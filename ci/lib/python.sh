@@ -93,7 +93,7 @@ python_django() {
         micromamba create --yes --quiet --prefix "$folder/postgresql" --override-channels --channel conda-forge postgresql=17
         programs=$folder/postgresql/bin
     fi
-    python_environment python3 "$build/venv-django" django==5.2.20 'psycopg[binary]==3.3.11'
+    python_environment python3 "$build/venv-django" django==6.1.4 'psycopg[binary]==3.3.11'
     cd "$root/bindings/python" && PATH=$programs:$PATH "$build/venv-django/bin/pytest" -q tests/django_worker.py
 }
 
