@@ -1,5 +1,5 @@
 # The C++ binding consists of headers and libeventbroker.
-cmake_minimum_required(VERSION 3.22)
+cmake_minimum_required(VERSION 4.4)
 get_filename_component(repository "${CMAKE_CURRENT_SOURCE_DIR}/../.." ABSOLUTE)
 file(STRINGS "${repository}/cabi/eventbroker.h" version REGEX "^#define EB_VERSION ")
 string(REGEX REPLACE "^.*\"(.*)\"$" "\\1" version "${version}")

@@ -34,7 +34,6 @@ const cppStruct = `
     return %[4]s;
 }
 
-[[nodiscard]] inline bool operator!=(const %[1]s &a, const %[1]s &b) { return !(a == b); }
 
 /// Prints the name of the type and all fields. Times and durations are in milliseconds.
 inline std::ostream &operator<<(std::ostream &out, const %[1]s &value) {

@@ -1,4 +1,4 @@
-/* The header alone, included twice, as strict C99. */
+/* The header alone, included twice, as strict C99, which the manual of 0.6.0 allows. */
 #include "eventbroker.h"
 
 #include "eventbroker.h"

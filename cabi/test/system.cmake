@@ -1,4 +1,10 @@
-# What differs by system and by compiler for the tests of C and C++ and for their adapters.
+# The standards of the tests of C and C++ and of their adapters, and what differs by system and by compiler.
+set(CMAKE_C_STANDARD 23)
+set(CMAKE_CXX_STANDARD 23)
+set(CMAKE_CXX_STANDARD_REQUIRED ON)
+set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF) # no file imports a module, and CMake leaves scanned files out of unity builds
+
 if(WIN32)
   set(system windows)
   get_filename_component(kit "${CMAKE_CURRENT_LIST_DIR}/../../build/windows" ABSOLUTE)

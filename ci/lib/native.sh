@@ -1,13 +1,13 @@
 # The tests of C and C++, plain and under sanitizers; sourced after kit.sh.
 # shellcheck shell=bash disable=SC2154
 
-# cpp_clang compiles all headers with Clang, which refuses some code that GCC accepts.
+# cpp_clang compiles all headers with Clang, which refuses some code that GCC accepts. The manual of 0.6.0 shows C++20.
 cpp_clang() {
     local standard folder=$build/clang
     install_zig
     mkdir -p "$folder"
     (cd bindings/cpp/include && printf '#include <%s>\n' eventbroker/*.hpp) >"$folder/headers.cpp"
-    for standard in 17 20 23; do
+    for standard in 20 23; do
         "$build/venv/bin/python" -m ziglang c++ -std=c++$standard -Wall -Wextra -Wpedantic -Werror \
             -Ibindings/cpp/include -Icabi -c "$folder/headers.cpp" -o "$folder/headers.o"
     done

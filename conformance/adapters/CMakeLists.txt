@@ -1,6 +1,6 @@
 # The adapters in C and C++: adapter-c and adapter-cpp in build/bin, or in build/windows/bin. Only their linking needs
 # the library, so the target `objects` can be compiled while Go builds it.
-cmake_minimum_required(VERSION 3.22)
+cmake_minimum_required(VERSION 4.4)
 project(eventbroker_adapters LANGUAGES CXX)
 
 get_filename_component(repository "${PROJECT_SOURCE_DIR}/../.." ABSOLUTE)
@@ -19,8 +19,6 @@ file(REAL_PATH "${EVENTBROKER_JSON_DIR}/nlohmann" headers) # Homebrew has a link
 file(COPY "${headers}/" DESTINATION json/nlohmann)
 include_directories(SYSTEM "${PROJECT_BINARY_DIR}/json")
 
-set(CMAKE_CXX_STANDARD 17)
-set(CMAKE_CXX_EXTENSIONS OFF)
 add_compile_options(${warnings})
 include_directories("${repository}/bindings/cpp/include" "${repository}/cabi")
 link_libraries(Threads::Threads)

@@ -6,7 +6,7 @@ function(eventbroker_add_target library link_dir)
   set(target eventbroker::eventbroker)
   add_library(${target} SHARED IMPORTED)
   set_target_properties(${target} PROPERTIES IMPORTED_LOCATION "${library}" INTERFACE_INCLUDE_DIRECTORIES "${ARGN}"
-                                             INTERFACE_COMPILE_FEATURES cxx_std_17)
+                                             INTERFACE_COMPILE_FEATURES cxx_std_23)
   if(MSVC)
     # With /OPT:REF, the default of release builds, Microsoft's linker drops parts of an import library from MinGW.
     set(import_library "${CMAKE_BINARY_DIR}/eventbroker_msvc.lib")

@@ -5,10 +5,7 @@ set(link_files eventbroker.lib eventbroker.def)
 set(library_kind BIN)
 set(thread_flag "")
 
-set(processor "${CMAKE_C_COMPILER_ARCHITECTURE_ID}") # empty for MinGW before CMake 4.1
-if(NOT processor)
-  set(processor "${CMAKE_SYSTEM_PROCESSOR}")
-endif()
+set(processor "${CMAKE_C_COMPILER_ARCHITECTURE_ID}")
 if(processor MATCHES "^(ARM|arm|aarch)" OR NOT CMAKE_SIZEOF_VOID_P EQUAL 8)
   math(EXPR bits "8 * ${CMAKE_SIZEOF_VOID_P}")
   message(FATAL_ERROR "eventbroker is for Linux, macOS, and Windows on x86-64; this is Windows on ${processor} (${bits} bits)")

@@ -30,7 +30,7 @@ static_assert(!std::is_invocable_v<decltype(misplaces_a_header), Broker &>);
 TEST(Broker, TakesAPath) {
     const fs::path folder = fs::temp_directory_path() / ("broker-" + std::to_string(std::random_device()()));
     fs::create_directory(folder);
-    const fs::path file = folder / fs::u8path("b\xC3\xBC\xE2\x82\xAC.db");
+    const fs::path file = folder / u8"b\u00FC\u20AC.db";
     Broker::Options options;
     options.max_payload = 1;
     Broker::at(file, options).create("t", {"g"});

@@ -231,7 +231,7 @@ struct Room : testing::Test {
 
     void send() {
         sends.set();
-        broker.send("u", "c", waiting_for(std::nullopt));
+        broker.send("u", "c", {.timeout = std::nullopt});
     }
 
     /// Expects that a stop ends the service, and that the record of the handler has lost no attempt.

@@ -36,7 +36,7 @@ std::string printed_by(Action action) {
 template <typename Action>
 std::ptrdiff_t printed_lines(Action action) {
     const std::string text = printed_by(action);
-    EXPECT_TRUE(text.empty() || text.rfind("eventbroker: a damaged block holds up a partition: ", 0) == 0) << text;
+    EXPECT_TRUE(text.empty() || text.starts_with("eventbroker: a damaged block holds up a partition: ")) << text;
     return std::count(text.begin(), text.end(), '\n');
 }
 

@@ -1,5 +1,4 @@
 // The history and its starts: their spelling in C++. The cases test the rules.
-#include "options.hpp"
 #include "throws.hpp"
 
 #include <eventbroker/event.hpp>
@@ -27,7 +26,7 @@ class Histories : public testing::Test {
         broker.create("t", 1);
         broker.retain("t", 24h, 10'000);
         for (const auto time : {1h, 2h}) {
-            broker.send("t", "x", to_partition(0, "", {}, Hour(time)));
+            broker.send("t", "x", {.partition = 0, .time = Hour(time)});
         }
         broker.create_group("t", "g", {}, Start::end());
     }

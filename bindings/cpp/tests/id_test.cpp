@@ -1,5 +1,4 @@
 // Ids and delayed records: their spelling in C++, and each way in which a Sender ends. The cases test the rules.
-#include "options.hpp"
 #include "throws.hpp"
 
 #include <eventbroker/event.hpp>
@@ -54,7 +53,7 @@ TEST_F(Ids, RefusesWhatOnlyCppCanPass) {
     EXPECT_TRUE(refuses("id", [&] { order.set_id(null); }));
     EXPECT_TRUE(refuses("id", [&] { broker.cancel("t", null); }));
     EXPECT_TRUE(refuses("key", [&] { broker.send("t", "x", {null}); }));
-    EXPECT_TRUE(refuses("timeout", [&] { broker.send("t", "x", with_id("i", waiting_for(-1ms))); }));
+    EXPECT_TRUE(refuses("timeout", [&] { broker.send("t", "x", {.id = "i", .timeout = -1ms}); }));
     EXPECT_TRUE(refuses("timeout", [&] { broker.send_many("t", {order}, -1ms); }));
     EXPECT_TRUE(refuses("window", [&] { broker.set_id_window("t", std::chrono::milliseconds::max()); }));
     EXPECT_TRUE(refuses("after_sequence", [&] { (void)broker.delayed("t", std::nullopt, UINT64_MAX, 1); }));
@@ -113,7 +112,7 @@ TEST_F(Ids, StopReportsADeletedTopic) {
 TEST_F(Ids, TheSecondOfTwoSendersEndsAsADuplicate) {
     Sender first = broker.start_send_many("t", {order});
     auto second = std::async(std::launch::async,
-                             [&] { return broker.send("t", "x", with_id("order-17", waiting_for(std::nullopt))); });
+                             [&] { return broker.send("t", "x", {.id = "order-17", .timeout = std::nullopt}); });
     make_room();
     EXPECT_EQ(second.get(), (Receipt{0, 1, true}));
     EXPECT_EQ(first.stop(), (Receipts{{0, 1, false}}));
@@ -126,7 +125,7 @@ TEST_F(Ids, SendingAgainTellsWhatADestroyedSenderDid) {
         make_room();
     }
     EXPECT_EQ(broker.send_many("t", {order}).at(0), (Receipt{0, 1, true}));
-    const auto again = [&] { broker.send("t", "x", with_id("cancelled")); };
+    const auto again = [&] { broker.send("t", "x", {.id = "cancelled"}); };
     EXPECT_NE(thrown<eventbroker::full_error>(again), "");
 }
 

@@ -41,7 +41,7 @@ void expect_attributes(const Attributes &attributes) {
 
 TEST(Send, AttributesComeWithTheRecord) {
     EventBroker broker = with_topic(10, 1);
-    EXPECT_EQ(broker.send("t", "x", to_partition(0, "customer-7", headers, y2k)), (Receipt{0, 0, false}));
+    EXPECT_EQ(broker.send("t", "x", {.key = "customer-7", .headers = headers, .partition = 0, .time = y2k}), (Receipt{0, 0, false}));
     for (const HeldRecord &record : broker.consume("t", "loop")) {
         expect_attributes(record.attributes);
         break;
@@ -86,8 +86,8 @@ TEST(Send, BuffersHaveRoomForTheLongestRecord) {
         EventBroker broker(10, options);
         broker.create("t", 2);
         for (const int partition : {0, 1}) {
-            broker.send("t", "", to_partition(partition, std::string(size, 'k')));
-            broker.send("t", std::string(size, 'p'), to_partition(partition));
+            broker.send("t", "", {.key = std::string(size, 'k'), .partition = partition});
+            broker.send("t", std::string(size, 'p'), {.partition = partition});
         }
         eventbroker::Consumer consumer = broker.topic("t").join("g", "m");
         EXPECT_EQ(consumer.next({}, 64).records.at(1).attributes.key().size(), size);
@@ -105,7 +105,7 @@ TEST(Send, FullPartitionThrows) {
     const std::string text = thrown<full_error>([&] { broker.send("t", "y"); });
     EXPECT_NE(text.find("no group has joined"), std::string::npos) << text;
     const auto begin = std::chrono::steady_clock::now();
-    EXPECT_NE(thrown<full_error>([&] { broker.topic("t").send("y", waiting_for(20ms)); }), "");
+    EXPECT_NE(thrown<full_error>([&] { broker.topic("t").send("y", {.timeout = 20ms}); }), "");
     EXPECT_GE(std::chrono::steady_clock::now() - begin, 20ms);
     EXPECT_EQ(broker.describe("t").partitions[0].next, 1) << "a failed call has published";
 }
@@ -117,7 +117,7 @@ TEST(Send, WaitsForRoom) {
         eventbroker::Consumer consumer = broker.topic("t").join("g", "m");
         broker.send("t", "first");
         std::future<Receipt> sent =
-            std::async(std::launch::async, [&] { return broker.send("t", "second", waiting_for(limit)); });
+            std::async(std::launch::async, [&] { return broker.send("t", "second", {.timeout = limit}); });
         EXPECT_EQ(sent.wait_for(10ms), std::future_status::timeout); // so that it usually waits
         const auto first = consumer.next({}, 1).records;
         const auto second = consumer.next({first.at(0)}, 1).records;
@@ -130,7 +130,7 @@ TEST(Send, StopsWaitingIfTheBrokerIsClosed) {
     EventBroker broker = with_topic(1, 1);
     broker.send("t", "first");
     std::future<Receipt> sent =
-        std::async(std::launch::async, [&] { return broker.send("t", "second", waiting_for(std::nullopt)); });
+        std::async(std::launch::async, [&] { return broker.send("t", "second", {.timeout = std::nullopt}); });
     EXPECT_EQ(sent.wait_for(10ms), std::future_status::timeout); // so that it usually waits
     broker.close();
     EXPECT_NE(thrown<eventbroker::closed_error>([&] { (void)sent.get(); }), "");
@@ -154,7 +154,7 @@ TEST(Send, CancelledSendersPublishNothing) {
 
 TEST(Send, SendersTakeAnId) {
     EventBroker broker = with_topic(10, 1);
-    SendOptions options = waiting_for(std::nullopt);
+    SendOptions options{.timeout = std::nullopt};
     options.id = "order-17";
     EXPECT_EQ(broker.start_send("t", "x", options).stop().at(0), (Receipt{0, 0, false}));
     EXPECT_EQ(broker.start_send("t", "x", options).stop().at(0), (Receipt{0, 0, true}));
@@ -181,15 +181,15 @@ TEST(Send, RefusesWrongOptions) {
         {"headers", {"", {{"a", "b"}, {invalid, "b"}}}},
         {"headers", {"", {{"a", invalid}}}},
         {"headers", {"", {{"a", std::string(1024, 'b')}}}},
-        {"partition", to_partition(-1)},
-        {"partition", to_partition(2)},
-        {"partition", to_partition(std::int64_t{1} << 32)},
-        {"time", to_partition(0, "", {}, system_clock::time_point(-1ms))},
-        {"time", to_partition(0, "", {}, std::chrono::time_point<system_clock, std::chrono::nanoseconds>(-1ns))},
-        {"time", to_partition(0, "", {}, std::chrono::time_point<system_clock, std::chrono::milliseconds>::max())},
-        {"time", to_partition(0, "", {}, std::chrono::time_point<system_clock, std::chrono::seconds>::min())},
-        {"timeout", waiting_for(-1ms)},
-        {"timeout", waiting_for(24h + 1ms)},
+        {"partition", {.partition = -1}},
+        {"partition", {.partition = 2}},
+        {"partition", {.partition = std::int64_t{1} << 32}},
+        {"time", {.partition = 0, .time = system_clock::time_point(-1ms)}},
+        {"time", {.partition = 0, .time = std::chrono::time_point<system_clock, std::chrono::nanoseconds>(-1ns)}},
+        {"time", {.partition = 0, .time = std::chrono::time_point<system_clock, std::chrono::milliseconds>::max()}},
+        {"time", {.partition = 0, .time = std::chrono::time_point<system_clock, std::chrono::seconds>::min()}},
+        {"timeout", {.timeout = -1ms}},
+        {"timeout", {.timeout = 24h + 1ms}},
     };
     eventbroker::Topic topic = broker.topic("t");
     for (const auto &[option, options] : wrong) {
@@ -206,7 +206,7 @@ TEST(Send, RefusesWrongOptions) {
 
 TEST(Send, PrintsAttributes) {
     EventBroker broker = with_topic(10, 1);
-    broker.send("t", "x", to_partition(0, "k", {{"a", "b"}}, y2k));
+    broker.send("t", "x", {.key = "k", .headers = {{"a", "b"}}, .partition = 0, .time = y2k});
     for (const HeldRecord &record : broker.consume("t", "g")) {
         std::ostringstream out;
         out << record;

@@ -193,8 +193,8 @@ TEST(Service, StopsInACallbackWithoutWaitingForTheHandlers) {
 TEST(Service, LateRecordsOutliveIt) {
     EventBroker broker(1);
     broker.create("t", 2);
-    broker.send("t", "a", to_partition(0, "key"));
-    broker.send("t", "bb", to_partition(1, "", {{"name", "value"}}));
+    broker.send("t", "a", {.key = "key", .partition = 0});
+    broker.send("t", "bb", {.headers = {{"name", "value"}}, .partition = 1});
     std::vector<HeldRecord> late;
     {
         Event go_on;

@@ -377,11 +377,11 @@ TEST_F(Stub, SenderWaits) {
 // The kit always sets the time of a record; these records have none.
 TEST_F(Stub, StartSend) {
     const auto before = system_clock::now() - 1h;
-    EXPECT_TRUE(refuses("timeout", [&] { return broker.start_send("t", "x", waiting_for(1ms)); }));
+    EXPECT_TRUE(refuses("timeout", [&] { return broker.start_send("t", "x", {.timeout = 1ms}); }));
     EXPECT_TRUE(refuses("id", [&] { return broker.start_send("t", "x", {"k", {}, nullptr}); }));
-    EXPECT_EQ(broker.start_send("t", "a", to_partition(2)).stop().at(0), (Receipt{2, 0, false}));
-    EXPECT_EQ(broker.start_send("t", "b", to_partition(2, "k")).stop().at(0), (Receipt{2, 1, false}));
-    EXPECT_EQ(broker.start_send("t", "c", to_partition(2, "", {{"n", "v"}})).stop().at(0), (Receipt{2, 2, false}));
+    EXPECT_EQ(broker.start_send("t", "a", {.partition = 2}).stop().at(0), (Receipt{2, 0, false}));
+    EXPECT_EQ(broker.start_send("t", "b", {.key = "k", .partition = 2}).stop().at(0), (Receipt{2, 1, false}));
+    EXPECT_EQ(broker.start_send("t", "c", {.headers = {{"n", "v"}}, .partition = 2}).stop().at(0), (Receipt{2, 2, false}));
     const std::vector<ConsumerRecord> records = records_of(2);
     EXPECT_EQ(records.at(0).payload, "a");
     EXPECT_EQ(records.at(1).attributes.key(), "k");
@@ -392,9 +392,9 @@ TEST_F(Stub, StartSend) {
 TEST_F(Stub, SendWithoutATime) {
     const auto before = system_clock::now() - 1h;
     const auto real = [&](const SendOptions &options) { return broker.topic("t").send("x", options); };
-    EXPECT_EQ(real(to_partition(2)), (Receipt{2, 0, false}));
-    real(to_partition(2, "k"));
-    real(to_partition(2, "", {{"n", "v"}}));
+    EXPECT_EQ(real({.partition = 2}), (Receipt{2, 0, false}));
+    real({.key = "k", .partition = 2});
+    real({.headers = {{"n", "v"}}, .partition = 2});
     const std::vector<ConsumerRecord> records = records_of(2);
     EXPECT_EQ(records.at(1).attributes.key(), "k");
     EXPECT_GT(records.at(1).attributes.time(), before);

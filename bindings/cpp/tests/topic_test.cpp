@@ -1,5 +1,4 @@
 // Topic and Consumer: moving them, and closing them before or after their broker.
-#include "options.hpp"
 #include "throws.hpp"
 
 #include <eventbroker/event.hpp>
@@ -49,7 +48,7 @@ TEST(Topic, ThrowsAfterItsBrokerIsClosed) {
     Consumer consumer = topic.join("g", "m");
     broker.close();
     EXPECT_EQ(thrown<closed_error>([&] { (void)topic.publish(9, nullptr); }), "broker is closed");
-    EXPECT_THROW(topic.send(nullptr, to_partition(9, "\xff")), closed_error);
+    EXPECT_THROW(topic.send(nullptr, {.key = "\xff", .partition = 9}), closed_error);
     EXPECT_THROW((void)topic.consumer(nullptr, ""), closed_error);
     EXPECT_THROW(consumer.join(), closed_error);
     EXPECT_THROW(consumer.leave(), closed_error);

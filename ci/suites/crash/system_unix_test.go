@@ -35,7 +35,7 @@ func resume(p *os.Process) error { return p.Signal(syscall.SIGCONT) }
 // cppProgram returns the path of testdata/program.cpp as a program, which it compiles into folder.
 func cppProgram(compile func(command ...string), root, build, folder string) string {
 	path, lib := filepath.Join(folder, "program"), filepath.Join(build, "lib")
-	compile("c++", "-std=c++17", "-Wall", "-Wextra", "-Werror", "-pthread",
+	compile("c++", "-std=c++23", "-Wall", "-Wextra", "-Werror", "-pthread",
 		"-I"+root+"/cabi", "-I"+root+"/bindings/cpp/include",
 		"testdata/program.cpp", "-o", path, "-L"+lib, "-leventbroker", "-Wl,-rpath,"+lib)
 	return path

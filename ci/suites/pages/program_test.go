@@ -98,7 +98,7 @@ func checkCompiled(t *testing.T, programs []program, compiler, standard string) 
 
 func TestPrograms_C(t *testing.T) {
 	t.Parallel()
-	checkCompiled(t, programs(t, "c"), "cc", "-std=c99")
+	checkCompiled(t, programs(t, "c"), "cc", "-std=c23")
 }
 
 func TestPrograms_Cpp(t *testing.T) {
@@ -106,7 +106,7 @@ func TestPrograms_Cpp(t *testing.T) {
 	checkCpp(t, programs(t, "cpp"))
 }
 
-func checkCpp(t *testing.T, all []program) { checkCompiled(t, all, "c++", "-std=c++20") }
+func checkCpp(t *testing.T, all []program) { checkCompiled(t, all, "c++", "-std=c++23") }
 
 func TestPrograms_Python(t *testing.T) {
 	t.Parallel()

@@ -162,18 +162,8 @@ func runC(t *testing.T, p program, strict bool) (string, error) {
 	return p.run(t, path)
 }
 
-// designatedInitializer marks the programs that need C++20. All others must build as C++17.
-var designatedInitializer = regexp.MustCompile(`\{\.\w+ = `)
-
-func cppStandard(p program) string {
-	if designatedInitializer.MatchString(p.files["main.cpp"]) {
-		return "-std=c++20"
-	}
-	return "-std=c++17"
-}
-
 func runCpp(t *testing.T, p program, strict bool) (string, error) {
-	path, err := compileNative(t, "g++", cppStandard(p), p.write(t, "main.cpp"), strict)
+	path, err := compileNative(t, "g++", "-std=c++20", p.write(t, "main.cpp"), strict)
 	if err != nil {
 		return "", err
 	}
@@ -224,29 +214,24 @@ func joined(run runFunc, join joiner) func(*testing.T, []program) runFunc {
 
 var cppInclude = regexp.MustCompile(`(?m)^#include .*$`)
 
-// joinCpp builds an executable for each standard. Each program must end with its function main.
+// joinCpp builds one executable. Each program must end with its function main.
 func joinCpp(t *testing.T, programs []program) (map[string]string, error) {
-	byStandard, paths := map[string][]program{}, map[string]string{}
-	for _, p := range programs {
-		byStandard[cppStandard(p)] = append(byStandard[cppStandard(p)], p)
+	var includes, bodies, calls string
+	for i, p := range programs {
+		text := strings.TrimSpace(p.source(t, "main.cpp"))
+		includes += strings.Join(cppInclude.FindAllString(text, -1), "\n") + "\n"
+		bodies += fmt.Sprintf("namespace program%d {\n#line 1 %q\n%s return 0; } }\n", i, p.name,
+			strings.TrimSuffix(cppInclude.ReplaceAllString(text, ""), "}"))
+		calls += fmt.Sprintf("if (name == %q) { return program%d::main(); }\n", p.name, i)
 	}
-	for standard, programs := range byStandard {
-		var includes, bodies, calls string
-		for i, p := range programs {
-			text := strings.TrimSpace(p.source(t, "main.cpp"))
-			includes += strings.Join(cppInclude.FindAllString(text, -1), "\n") + "\n"
-			bodies += fmt.Sprintf("namespace program%d {\n#line 1 %q\n%s return 0; } }\n", i, p.name,
-				strings.TrimSuffix(cppInclude.ReplaceAllString(text, ""), "}"))
-			calls += fmt.Sprintf("if (name == %q) { return program%d::main(); }\n", p.name, i)
-		}
-		source := includes + "#include <string>\n" + bodies + "int main(int, char **words) {\nstd::string name = words[1];\n" + calls + "return 2; }\n"
-		path, err := compileNative(t, "g++", standard, temporaryFile(t, "main.cpp", source), true)
-		if err != nil {
-			return nil, err
-		}
-		for _, p := range programs {
-			paths[p.name] = path
-		}
+	source := includes + "#include <string>\n" + bodies + "int main(int, char **words) {\nstd::string name = words[1];\n" + calls + "return 2; }\n"
+	path, err := compileNative(t, "g++", "-std=c++20", temporaryFile(t, "main.cpp", source), true)
+	if err != nil {
+		return nil, err
+	}
+	paths := map[string]string{}
+	for _, p := range programs {
+		paths[p.name] = path
 	}
 	return paths, nil
 }

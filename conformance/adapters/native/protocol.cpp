@@ -39,7 +39,7 @@ json hello(const std::string &surface, const Systems &systems) {
             {"surface", surface},
             {"implementation",
              "libeventbroker, interface " + std::to_string(version / 65536) + "." + std::to_string(version % 65536)},
-            {"runtime", std::string("C++17, compiler ") + compiler},
+            {"runtime", std::string("C++23, compiler ") + compiler},
             {"systems", names},
             {"features", features},
             {"errors", error_names}};

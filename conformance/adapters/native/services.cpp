@@ -257,7 +257,7 @@ class Services {
         json list = json::array();
         for (const json &failure : system_({"failures", call.at(1), call.at(2)}, span)) {
             std::string reason = failure.at("reason");
-            if (reason.rfind(handler_error_type, 0) == 0) {
+            if (reason.starts_with(handler_error_type)) {
                 reason.replace(0, handler_error_type.size(), "threw ");
             }
             const json &record = failure.at("record");

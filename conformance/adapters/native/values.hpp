@@ -45,7 +45,7 @@ inline std::int64_t integer(const json &value) {
 
 /// Returns the position of the name, which is the value of its enumerator, or -1 if the name is unknown.
 inline std::int64_t choose(const json &name, const std::vector<std::string> &names) {
-    const auto found = std::find(names.begin(), names.end(), name);
+    const auto found = std::ranges::find_if(names, [&](const std::string &known) { return name == json(known); });
     return found == names.end() ? -1 : found - names.begin();
 }
 

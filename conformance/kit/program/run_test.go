@@ -209,7 +209,7 @@ func runC(t *testing.T, root, library string, texts []string) string {
 	}
 	driver := "#include <stdio.h>\n" + declared.String() + "int main(void) {\n" + calls.String() + "    return 0;\n}\n"
 	dir, names := write(t, "%d.c", append(texts, driver))
-	args := append([]string{"cc", "-std=c99", "-Wall", "-Wextra", "-Werror", "-mcmodel=large", "-I" + filepath.Join(root, "cabi"), "-o", "all"}, names...)
+	args := append([]string{"cc", "-std=c23", "-Wall", "-Wextra", "-Werror", "-mcmodel=large", "-I" + filepath.Join(root, "cabi"), "-o", "all"}, names...)
 	command(t, dir, append(args, "-L"+library, "-Wl,-rpath,"+library, "-leventbroker")...)
 	return command(t, dir, "./all")
 }
@@ -235,7 +235,7 @@ func runCPP(t *testing.T, root, library string, texts []string) string {
 	fmt.Fprintf(&driver, "int main() {\n%s}\n", calls.String())
 	dir, _ := write(t, "%d.cpp", texts)
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "all.cpp"), []byte(driver.String()), 0o600))
-	command(t, dir, "c++", "-std=c++17", "-Wall", "-Wextra", "-Werror", "-I"+filepath.Join(root, "cabi"), "-I"+filepath.Join(root, "bindings", "cpp", "include"),
+	command(t, dir, "c++", "-std=c++23", "-Wall", "-Wextra", "-Werror", "-I"+filepath.Join(root, "cabi"), "-I"+filepath.Join(root, "bindings", "cpp", "include"),
 		"-o", "all", "all.cpp", "-L"+library, "-Wl,-rpath,"+library, "-leventbroker", "-pthread")
 	return command(t, dir, "./all")
 }

@@ -44,7 +44,7 @@ count_cpp() {
         cmake --build "$work" --target adapter-cpp
         # The adapter has only the inline functions that it uses. This object has all, and never runs.
         printf '#include <eventbroker/%s.hpp>\n' broker message pubsub assign >"$work/all.cpp"
-        g++ -std=c++17 --coverage -fkeep-inline-functions -Ibindings/cpp/include -Icabi \
+        g++ -std=c++23 --coverage -fkeep-inline-functions -Ibindings/cpp/include -Icabi \
             -c "$work/all.cpp" -o "$work/all.o"
     } >&2
     run_corpus cpp "$work/adapter-cpp"

@@ -1,9 +1,9 @@
 # The shop of the tutorial. It needs nlohmann/json, and GoogleTest for its tests.
 #
 #   cmake -B build && cmake --build build && build/shop_test
-cmake_minimum_required(VERSION 3.22)
+cmake_minimum_required(VERSION 4.4)
 project(shop CXX)
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD 23)
 add_subdirectory(../.. eventbroker) # in your own project, name the checkout as in ../../README.md
 find_package(nlohmann_json REQUIRED)
 find_package(GTest REQUIRED)

@@ -46,7 +46,6 @@ struct Header {
     return a.name == b.name && a.value == b.value;
 }
 
-[[nodiscard]] inline bool operator!=(const Header &a, const Header &b) { return !(a == b); }
 
 /// Prints Header("traceparent", "00-…").
 inline std::ostream &operator<<(std::ostream &out, const Header &header) {
@@ -108,7 +107,6 @@ class Attributes {
     }
 
     friend bool operator==(const Attributes &a, const Attributes &b) { return a.frame_ == b.frame_; }
-    friend bool operator!=(const Attributes &a, const Attributes &b) { return !(a == b); }
 
   private:
     friend detail::RecordBuffer;

@@ -41,7 +41,6 @@ struct ConsumerRecord {
     return fields(a) == fields(b);
 }
 
-[[nodiscard]] inline bool operator!=(const ConsumerRecord &a, const ConsumerRecord &b) { return !(a == b); }
 
 /// Prints ConsumerRecord("orders", 0, 17, "payload", 1, 42).
 inline std::ostream &operator<<(std::ostream &out, const ConsumerRecord &record) {

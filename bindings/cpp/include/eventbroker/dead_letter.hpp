@@ -25,7 +25,6 @@ struct DeadLetter {
            a.error == b.error;
 }
 
-[[nodiscard]] inline bool operator!=(const DeadLetter &a, const DeadLetter &b) { return !(a == b); }
 
 /// Prints DeadLetter("orders", 17, "payload", 3, "no such order").
 inline std::ostream &operator<<(std::ostream &out, const DeadLetter &letter) {

@@ -27,7 +27,6 @@ struct DelayedRecord : private detail::Extensible {
     return a.record == b.record && a.due == b.due && a.sequence == b.sequence;
 }
 
-[[nodiscard]] inline bool operator!=(const DelayedRecord &a, const DelayedRecord &b) { return !(a == b); }
 
 /// Prints DelayedRecord(ConsumerRecord(…), due=1700000000000, sequence=1).
 inline std::ostream &operator<<(std::ostream &out, const DelayedRecord &d) {

@@ -26,7 +26,6 @@ struct PartitionDescription {
     return a.earliest == b.earliest && a.next == b.next && a.retained == b.retained;
 }
 
-[[nodiscard]] inline bool operator!=(const PartitionDescription &a, const PartitionDescription &b) { return !(a == b); }
 
 /// Prints PartitionDescription(17, 20, 3).
 inline std::ostream &operator<<(std::ostream &out, const PartitionDescription &p) {
@@ -53,7 +52,6 @@ struct GroupPartition {
     return fields(a) == fields(b);
 }
 
-[[nodiscard]] inline bool operator!=(const GroupPartition &a, const GroupPartition &b) { return !(a == b); }
 
 /// Prints GroupPartition("m1", 17, 3, 0, 0, true, 1700000000000).
 inline std::ostream &operator<<(std::ostream &out, const GroupPartition &p) {
@@ -73,7 +71,6 @@ struct GroupDescription {
     return a.name == b.name && a.members == b.members && a.partitions == b.partitions;
 }
 
-[[nodiscard]] inline bool operator!=(const GroupDescription &a, const GroupDescription &b) { return !(a == b); }
 
 /// Prints GroupDescription("billing", ["m1"], [GroupPartition(…)]).
 inline std::ostream &operator<<(std::ostream &out, const GroupDescription &group) {
@@ -91,7 +88,6 @@ struct TopicDescription {
     return a.partitions == b.partitions && a.groups == b.groups;
 }
 
-[[nodiscard]] inline bool operator!=(const TopicDescription &a, const TopicDescription &b) { return !(a == b); }
 
 /// Prints TopicDescription([PartitionDescription(…)], [GroupDescription(…)]).
 inline std::ostream &operator<<(std::ostream &out, const TopicDescription &topic) {

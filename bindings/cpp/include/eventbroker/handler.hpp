@@ -29,7 +29,6 @@ struct Message {
     return a.offset == b.offset && a.attempt == b.attempt && a.topic == b.topic && a.payload == b.payload;
 }
 
-[[nodiscard]] inline bool operator!=(const Message &a, const Message &b) { return !(a == b); }
 
 /// Prints Message("orders", 17, "payload", 1).
 inline std::ostream &operator<<(std::ostream &out, const Message &message) {

@@ -46,7 +46,6 @@ struct TopicHistory : private detail::Extensible {
            a.since == b.since;
 }
 
-[[nodiscard]] inline bool operator!=(const TopicHistory &a, const TopicHistory &b) { return !(a == b); }
 
 /// Prints the name of the type and all fields. Times and durations are in milliseconds.
 inline std::ostream &operator<<(std::ostream &out, const TopicHistory &value) {

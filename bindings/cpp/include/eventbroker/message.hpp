@@ -11,7 +11,7 @@
 ///         }
 ///     }
 ///
-/// Needs C++17. Link with libeventbroker.
+/// Needs C++23. Link with libeventbroker.
 #pragma once
 
 #include <eventbroker.h>
@@ -46,7 +46,6 @@ struct Delivery {
     return a.offset == b.offset && a.attempt == b.attempt && a.topic == b.topic && a.payload == b.payload;
 }
 
-[[nodiscard]] inline bool operator!=(const Delivery &a, const Delivery &b) { return !(a == b); }
 
 /// Prints Delivery("orders", 17, "payload", 1).
 inline std::ostream &operator<<(std::ostream &out, const Delivery &delivery) {

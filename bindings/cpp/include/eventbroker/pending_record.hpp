@@ -44,7 +44,6 @@ struct PendingRecord : private detail::Extensible {
            a.reason == b.reason;
 }
 
-[[nodiscard]] inline bool operator!=(const PendingRecord &a, const PendingRecord &b) { return !(a == b); }
 
 /// Prints the name of the type and all fields. Times and durations are in milliseconds.
 inline std::ostream &operator<<(std::ostream &out, const PendingRecord &value) {

@@ -68,7 +68,6 @@ struct Problem : private detail::Extensible {
            a.record == b.record;
 }
 
-[[nodiscard]] inline bool operator!=(const Problem &a, const Problem &b) { return !(a == b); }
 
 /// Prints the name of the type and all fields. Times and durations are in milliseconds.
 inline std::ostream &operator<<(std::ostream &out, const Problem &value) {

@@ -29,7 +29,6 @@ struct BrokerRecord {
     return a.partition == b.partition && a.offset == b.offset && a.topic == b.topic && a.payload == b.payload;
 }
 
-[[nodiscard]] inline bool operator!=(const BrokerRecord &a, const BrokerRecord &b) { return !(a == b); }
 
 /// Prints BrokerRecord("orders", 0, 17, "payload").
 inline std::ostream &operator<<(std::ostream &out, const BrokerRecord &record) {
@@ -53,7 +52,6 @@ struct BrokerPosition {
     return a.partition == b.partition && a.offset == b.offset;
 }
 
-[[nodiscard]] inline bool operator!=(const BrokerPosition &a, const BrokerPosition &b) { return !(a == b); }
 
 /// Prints BrokerPosition(0, 17).
 inline std::ostream &operator<<(std::ostream &out, const BrokerPosition &position) {

@@ -53,7 +53,6 @@ struct GroupRecordStatus : private detail::Extensible {
            a.delivery == b.delivery;
 }
 
-[[nodiscard]] inline bool operator!=(const GroupRecordStatus &a, const GroupRecordStatus &b) { return !(a == b); }
 
 /// Prints the name of the type and all fields. Times and durations are in milliseconds.
 inline std::ostream &operator<<(std::ostream &out, const GroupRecordStatus &value) {
@@ -117,7 +116,6 @@ struct RecordStatus : private detail::Extensible {
            a.groups == b.groups;
 }
 
-[[nodiscard]] inline bool operator!=(const RecordStatus &a, const RecordStatus &b) { return !(a == b); }
 
 /// Prints the name of the type and all fields. Times and durations are in milliseconds.
 inline std::ostream &operator<<(std::ostream &out, const RecordStatus &value) {

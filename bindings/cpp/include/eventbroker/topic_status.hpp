@@ -107,7 +107,6 @@ struct GroupStatus : private detail::Extensible {
            a.held_back == b.held_back;
 }
 
-[[nodiscard]] inline bool operator!=(const GroupStatus &a, const GroupStatus &b) { return !(a == b); }
 
 /// Prints the name of the type and all fields. Times and durations are in milliseconds.
 inline std::ostream &operator<<(std::ostream &out, const GroupStatus &value) {
@@ -183,7 +182,6 @@ struct Blocked : private detail::Extensible {
            a.for_delays == b.for_delays;
 }
 
-[[nodiscard]] inline bool operator!=(const Blocked &a, const Blocked &b) { return !(a == b); }
 
 /// Prints the name of the type and all fields. Times and durations are in milliseconds.
 inline std::ostream &operator<<(std::ostream &out, const Blocked &value) {
@@ -279,7 +277,6 @@ struct TopicStatus : private detail::Extensible {
            a.duplicates == b.duplicates;
 }
 
-[[nodiscard]] inline bool operator!=(const TopicStatus &a, const TopicStatus &b) { return !(a == b); }
 
 /// Prints the name of the type and all fields. Times and durations are in milliseconds.
 inline std::ostream &operator<<(std::ostream &out, const TopicStatus &value) {

@@ -53,9 +53,9 @@ install_without_library() {
 
 # with_compiler [FLAG]...
 with_compiler() {
-    c++ -std=c++17 "$here/cpp/main.cpp" "$@" "-Wl,-rpath,$moved/lib" -o "$work/program"
+    c++ -std=c++23 "$here/cpp/main.cpp" "$@" "-Wl,-rpath,$moved/lib" -o "$work/program"
     run "$work/program" "${prints[cpp]}"
-    cc -std=c99 -Wall -Wextra -Wpedantic -Werror "$here/c/main.c" "$@" "-Wl,-rpath,$moved/lib" -o "$work/program"
+    cc -std=c23 -Wall -Wextra -Wpedantic -Werror "$here/c/main.c" "$@" "-Wl,-rpath,$moved/lib" -o "$work/program"
     run "$work/program" "${prints[c]}"
 }
 

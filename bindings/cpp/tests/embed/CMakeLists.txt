@@ -1,16 +1,13 @@
-# A program that embeds Python.
-find_package(Python 3.10 COMPONENTS Interpreter Development.Embed)
-if(NOT Python_FOUND)
-  message(FATAL_ERROR "The tests embed Python 3.10 or later. Install it with: apt-get install python3-dev")
-endif()
-message(STATUS "Embedding Python ${Python_VERSION}")
+# C++ that shares its process with Python.
+find_package(Python 3.15 REQUIRED COMPONENTS Interpreter Development.Module)
 
-add_executable(embed main.cpp)
-target_link_libraries(embed PRIVATE eventbroker::eventbroker Python::Python)
-set_target_properties(embed PROPERTIES CXX_STANDARD 17 CXX_STANDARD_REQUIRED ON
-                                       NO_SYSTEM_FROM_IMPORTED OFF) # hides warnings in Python's headers
+Python_add_library(embed MODULE main.cpp)
+target_link_libraries(embed PRIVATE eventbroker::eventbroker)
+set_target_properties(embed PROPERTIES NO_SYSTEM_FROM_IMPORTED OFF) # hides warnings in Python's headers
+eventbroker_copy_dll(embed)
 
-add_test(NAME embed COMMAND embed)
+set(script "import ctypes, sys\nctypes.PyDLL(sys.argv[1]).run()")
+add_test(NAME embed COMMAND Python::Interpreter -c "${script}" $<TARGET_FILE:embed>)
 set(environment PYTHONDONTWRITEBYTECODE=1 "PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR}:${repository}/bindings/python/src"
                 "EVENTBROKER_LIBRARY=${library}")
 set_tests_properties(embed PROPERTIES TIMEOUT 600 ENVIRONMENT "${environment}")

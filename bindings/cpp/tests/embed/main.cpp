@@ -1,5 +1,5 @@
-// A C++ program that embeds Python. Both use the same library, so each can use the brokers of the other by their
-// handles.
+// C++ and Python in one process. Both use the same library, so each can use the brokers of the other by their
+// handles. Python loads this file and calls run, because many builds of Python have no library that a program can link.
 #include <Python.h> // must be the first header
 
 #include <eventbroker/event.hpp>
@@ -15,14 +15,6 @@ namespace {
 
 using eventbroker::BrokerRecord;
 using eventbroker::EventBroker;
-
-class Interpreter {
-  public:
-    Interpreter() { Py_Initialize(); }
-    Interpreter(const Interpreter &) = delete;
-    Interpreter &operator=(const Interpreter &) = delete;
-    ~Interpreter() { Py_FinalizeEx(); }
-};
 
 struct Release {
     void operator()(PyObject *object) const { Py_DECREF(object); }
@@ -73,8 +65,14 @@ void broker_of_python(PyObject *guest) {
     }
 }
 
+EventBroker &own_broker() {
+    static EventBroker broker(8);
+    return broker;
+}
+
 // The broker of C++ is still open after Python has ended.
-void after_python(EventBroker &broker) {
+void after_python() {
+    EventBroker &broker = own_broker();
     if (!broker.ack("shipped", "desk", "cpp", 0, 0) || broker.publish("orders", 0, "a pen") != 1) {
         throw std::runtime_error("the broker did not outlive the interpreter");
     }
@@ -82,19 +80,13 @@ void after_python(EventBroker &broker) {
 
 } // namespace
 
-int main() {
-    try {
-        EventBroker broker(8);
-        {
-            const Interpreter python;
-            const Object guest = owned(PyImport_ImportModule("guest"));
-            broker_of_cpp(guest.get(), broker);
-            broker_of_python(guest.get());
-        }
-        after_python(broker);
-        return EXIT_SUCCESS;
-    } catch (const std::exception &error) {
-        std::cerr << "embed: " << error.what() << '\n';
-        return EXIT_FAILURE;
+// An exception aborts the process.
+extern "C" Py_EXPORTED_SYMBOL void run() noexcept {
+    EventBroker &broker = own_broker();
+    const Object guest = owned(PyImport_ImportModule("guest"));
+    broker_of_cpp(guest.get(), broker);
+    broker_of_python(guest.get());
+    if (Py_AtExit(after_python) != 0) {
+        std::abort();
     }
 }

@@ -17,7 +17,7 @@ program() { echo '#include <eventbroker/broker.hpp>
     int main() { eventbroker::EventBroker b(1); b.create("t", 1); }'; }
 
 # cpp FLAG...: compiles standard input to ./app.
-cpp() { c++ -std=c++17 -x c++ - -x none -o app -I"$ROOT/cabi" -I"$ROOT/bindings/cpp/include" "$@"; }
+cpp() { c++ -std=c++23 -x c++ - -x none -o app -I"$ROOT/cabi" -I"$ROOT/bindings/cpp/include" "$@"; }
 
 # Functions that the program needs besides, for a library that lacks one.
 export others='void eb_event_new(void) {} void eb_event_close(void) {} void eb_last_error(void) {} void eb_strerror(void) {}
@@ -39,7 +39,7 @@ another_processor() {
 newer_glibc() { LC_ALL=C sed 's/GLIBC_2\.34/GLIBC_2.94/g' "$LIB/libeventbroker.so.2" >libeventbroker.so.2; }
 
 # project COMMAND: writes a CMake project that runs the command.
-project() { printf 'cmake_minimum_required(VERSION 3.22)\nproject(app LANGUAGES CXX)\n%s\n' "$1" >CMakeLists.txt; }
+project() { printf 'cmake_minimum_required(VERSION 4.4)\nproject(app LANGUAGES CXX)\n%s\n' "$1" >CMakeLists.txt; }
 
 # without TOOL: fills ./bin with what cabi/build.sh looks for, except this tool.
 without() {

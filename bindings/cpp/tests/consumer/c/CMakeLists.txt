@@ -1,5 +1,5 @@
 # A C project that uses the installed library, without a C++ compiler.
-cmake_minimum_required(VERSION 3.22)
+cmake_minimum_required(VERSION 4.4)
 project(consumer LANGUAGES C)
 find_package(eventbroker 0.1 REQUIRED)
 add_executable(consumer main.c)

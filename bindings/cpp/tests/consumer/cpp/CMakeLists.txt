@@ -1,5 +1,5 @@
 # A C++ project that uses the installed binding or, like FetchContent, the CMakeLists.txt in SOURCE.
-cmake_minimum_required(VERSION 3.22)
+cmake_minimum_required(VERSION 4.4)
 project(consumer LANGUAGES CXX)
 if(SOURCE)
   add_subdirectory("${SOURCE}" eventbroker)
