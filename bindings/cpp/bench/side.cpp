@@ -172,8 +172,7 @@ template <typename Broker>
     Broker::ServeOptions options;
     options.workers = workers;
     options.order = way == "bykey" ? eventbroker::Order::key : eventbroker::Order::partition;
-    const auto service = b.serve(
-        topic, group, [](const eventbroker::HeldRecord &r) { handle(r.payload); }, options);
+    const auto service = b.serve(topic, group, [](const eventbroker::HeldRecord &r) { handle(r.payload); }, options);
 
     std::vector<Broker::SendOptions> sends(way.empty() ? 1 : 1000);
     for (std::size_t i = 0; i < sends.size(); ++i) {

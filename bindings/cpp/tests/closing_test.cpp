@@ -277,17 +277,13 @@ TEST_F(Room, AStopEndsTheWaitOfAHandlersSenderButNoOther) {
 TEST_F(Room, AStopEndsTheWaitOfOnError) {
     eventbroker::ServeOptions options;
     options.on_error = [&](const auto &, const auto &) { EXPECT_THROW(send(), eventbroker::full_error); };
-    expect_free_stop(broker.serve(
-        "t", "g", [](const HeldRecord &) { throw 17; }, options));
+    expect_free_stop(broker.serve("t", "g", [](const HeldRecord &) { throw 17; }, options));
 }
 
 TEST_F(Room, AStopEndsTheWaitOfACallback) {
     eventbroker::ServeOptions options;
     options.on_revoked = [&](const auto &) { EXPECT_THROW(send(), eventbroker::full_error); };
-    broker
-        .serve(
-            "t", "g", [](const HeldRecord &) {}, options)
-        .close();
+    broker.serve("t", "g", [](const HeldRecord &) {}, options).close();
     sends.wait();
 }
 

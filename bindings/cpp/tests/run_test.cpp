@@ -50,7 +50,7 @@ std::atomic<int> own_signals{0};
 void count_signal(int) { ++own_signals; }
 
 bool has_own_handler(int signal) {
-    struct sigaction action {};
+    struct sigaction action{};
     sigaction(signal, nullptr, &action);
     return action.sa_handler == count_signal;
 }

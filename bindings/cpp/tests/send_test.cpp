@@ -41,7 +41,8 @@ void expect_attributes(const Attributes &attributes) {
 
 TEST(Send, AttributesComeWithTheRecord) {
     EventBroker broker = with_topic(10, 1);
-    EXPECT_EQ(broker.send("t", "x", {.key = "customer-7", .headers = headers, .partition = 0, .time = y2k}), (Receipt{0, 0, false}));
+    EXPECT_EQ(broker.send("t", "x", {.key = "customer-7", .headers = headers, .partition = 0, .time = y2k}),
+              (Receipt{0, 0, false}));
     for (const HeldRecord &record : broker.consume("t", "loop")) {
         expect_attributes(record.attributes);
         break;

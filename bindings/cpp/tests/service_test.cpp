@@ -146,10 +146,7 @@ TEST(Service, CountsAFailureWithoutAText) {
         const char *what() const noexcept override { return nullptr; }
     };
     EventBroker broker = with_records(1);
-    broker
-        .serve(
-            "t", "g", [](const HeldRecord &) { throw Nameless(); }, without_backoff(1, 2))
-        .drain();
+    broker.serve("t", "g", [](const HeldRecord &) { throw Nameless(); }, without_backoff(1, 2)).drain();
     EXPECT_EQ(broker.failures("t", "g").at(0).record.attempt, 2);
 }
 
@@ -183,8 +180,7 @@ TEST(Service, StopsInACallbackWithoutWaitingForTheHandlers) {
         EXPECT_TRUE(service->stop().empty());
         stopped.set();
     };
-    service = broker.serve(
-        "t", "g", [&](const HeldRecord &) { began.set(), stopped.wait(); }, options);
+    service = broker.serve("t", "g", [&](const HeldRecord &) { began.set(), stopped.wait(); }, options);
     created.set();
     service->wait(hang_limit);
     EXPECT_NO_THROW(broker.wait_idle("t", "g", 0ms));
@@ -308,8 +304,7 @@ TEST(Service, EndsIfAHandlerOrACallbackDestroysIt) {
         options.on_error = [=](const auto &, const auto &) { destroy_in("on_error"); };
         options.on_assigned = [=](const auto &) { destroy_in("on_assigned"); };
         options.on_revoked = [=](const auto &) { destroy_in("on_revoked"); };
-        service = broker.serve(
-            "t", "g", [=](const HeldRecord &) { destroy_in("handler"), throw 17; }, options);
+        service = broker.serve("t", "g", [=](const HeldRecord &) { destroy_in("handler"), throw 17; }, options);
         if (who == "on_revoked") {
             service->stop(0ms);
         }
@@ -342,8 +337,7 @@ TEST(Service, EndsIfAHandlerThatItWaitsForDestroysIt) {
 
 TEST(Service, WaitIdleThrowsTheExceptionOfTheHandler) {
     EventBroker broker = with_records(1);
-    Service service = broker.serve(
-        "t", "g", [](const HeldRecord &) { throw std::domain_error("no route"); }, quiet());
+    Service service = broker.serve("t", "g", [](const HeldRecord &) { throw std::domain_error("no route"); }, quiet());
     EXPECT_EQ(thrown<std::domain_error>([&] { service.wait_idle(hang_limit); }), "no route");
 }
 

@@ -381,7 +381,8 @@ TEST_F(Stub, StartSend) {
     EXPECT_TRUE(refuses("id", [&] { return broker.start_send("t", "x", {"k", {}, nullptr}); }));
     EXPECT_EQ(broker.start_send("t", "a", {.partition = 2}).stop().at(0), (Receipt{2, 0, false}));
     EXPECT_EQ(broker.start_send("t", "b", {.key = "k", .partition = 2}).stop().at(0), (Receipt{2, 1, false}));
-    EXPECT_EQ(broker.start_send("t", "c", {.headers = {{"n", "v"}}, .partition = 2}).stop().at(0), (Receipt{2, 2, false}));
+    EXPECT_EQ(broker.start_send("t", "c", {.headers = {{"n", "v"}}, .partition = 2}).stop().at(0),
+              (Receipt{2, 2, false}));
     const std::vector<ConsumerRecord> records = records_of(2);
     EXPECT_EQ(records.at(0).payload, "a");
     EXPECT_EQ(records.at(1).attributes.key(), "k");

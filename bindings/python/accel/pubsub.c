@@ -226,8 +226,7 @@ static PyObject *pubsub_publish(PyObject *module, PyObject *const *args, Py_ssiz
     return PyLong_FromLongLong(offset);
 }
 
-#define FUNCTION_ENTRY(name) \
-    { #name, (PyCFunction)(void (*)(void))(name), METH_FASTCALL, NULL }
+#define FUNCTION_ENTRY(name) {#name, (PyCFunction)(void (*)(void))(name), METH_FASTCALL, NULL}
 
 PyMethodDef pubsub_functions[] = {
     FUNCTION_ENTRY(pubsub_publish),

@@ -38,7 +38,7 @@ static int64_t publish(uint64_t broker) { return eb_event_publish(broker, S("t")
 static void call_ntdll(const char *name, HANDLE process) {
     const FARPROC function = GetProcAddress(GetModuleHandleA("ntdll.dll"), name);
     CHECK(function != NULL);
-    CHECK_EQ(((LONG(*)(HANDLE))(void (*)(void))function)(process), 0);
+    CHECK_EQ(((LONG (*)(HANDLE))(void (*)(void))function)(process), 0);
 }
 
 /* Asks twice, because the threads of a process stop some time after the call. */

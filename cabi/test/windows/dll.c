@@ -51,7 +51,7 @@ int main(int count, char **arguments) {
     imports();
 
     int64_t (*const create_poller)(int64_t, uint64_t *) =
-        (int64_t(*)(int64_t, uint64_t *))(void (*)(void))GetProcAddress(dll, "eb_event_poller");
+        (int64_t (*)(int64_t, uint64_t *))(void (*)(void))GetProcAddress(dll, "eb_event_poller");
     uint64_t poller = 0;
     CHECK_EQ(create_poller(STDERR_FILENO, &poller), EB_INVALID_ARGUMENT); /* Windows takes no descriptor */
     CHECK(FreeLibrary(dll));

@@ -10,7 +10,7 @@ typedef struct thread {
     HANDLE handle;
     void *(*body)(void *);
     void *value; /* the argument, and then the result */
-} * pthread_t;
+} *pthread_t;
 
 static inline unsigned WINAPI run_thread(void *thread) {
     const pthread_t self = thread;

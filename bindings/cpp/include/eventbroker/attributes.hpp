@@ -46,7 +46,6 @@ struct Header {
     return a.name == b.name && a.value == b.value;
 }
 
-
 /// Prints Header("traceparent", "00-…").
 inline std::ostream &operator<<(std::ostream &out, const Header &header) {
     return out << "Header(" << detail::Excerpt{header.name} << ", " << detail::Excerpt{header.value} << ")";

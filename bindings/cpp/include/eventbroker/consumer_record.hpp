@@ -41,7 +41,6 @@ struct ConsumerRecord {
     return fields(a) == fields(b);
 }
 
-
 /// Prints ConsumerRecord("orders", 0, 17, "payload", 1, 42).
 inline std::ostream &operator<<(std::ostream &out, const ConsumerRecord &record) {
     out << "ConsumerRecord(" << detail::Printed{record.topic} << ", " << record.partition << ", " << record.offset

@@ -25,7 +25,6 @@ struct DeadLetter {
            a.error == b.error;
 }
 
-
 /// Prints DeadLetter("orders", 17, "payload", 3, "no such order").
 inline std::ostream &operator<<(std::ostream &out, const DeadLetter &letter) {
     return out << "DeadLetter(" << std::quoted(letter.topic) << ", " << letter.offset << ", "

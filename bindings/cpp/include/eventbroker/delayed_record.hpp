@@ -27,7 +27,6 @@ struct DelayedRecord : private detail::Extensible {
     return a.record == b.record && a.due == b.due && a.sequence == b.sequence;
 }
 
-
 /// Prints DelayedRecord(ConsumerRecord(…), due=1700000000000, sequence=1).
 inline std::ostream &operator<<(std::ostream &out, const DelayedRecord &d) {
     return out << "DelayedRecord(" << d.record << ", due=" << detail::Printed{d.due} << ", sequence=" << d.sequence

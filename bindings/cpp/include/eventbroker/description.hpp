@@ -26,7 +26,6 @@ struct PartitionDescription {
     return a.earliest == b.earliest && a.next == b.next && a.retained == b.retained;
 }
 
-
 /// Prints PartitionDescription(17, 20, 3).
 inline std::ostream &operator<<(std::ostream &out, const PartitionDescription &p) {
     return out << "PartitionDescription(" << p.earliest << ", " << p.next << ", " << p.retained << ")";
@@ -52,7 +51,6 @@ struct GroupPartition {
     return fields(a) == fields(b);
 }
 
-
 /// Prints GroupPartition("m1", 17, 3, 0, 0, true, 1700000000000).
 inline std::ostream &operator<<(std::ostream &out, const GroupPartition &p) {
     return out << "GroupPartition(" << detail::Printed{p.owner} << ", " << p.committed << ", " << p.lag << ", "
@@ -71,7 +69,6 @@ struct GroupDescription {
     return a.name == b.name && a.members == b.members && a.partitions == b.partitions;
 }
 
-
 /// Prints GroupDescription("billing", ["m1"], [GroupPartition(…)]).
 inline std::ostream &operator<<(std::ostream &out, const GroupDescription &group) {
     return out << "GroupDescription(" << detail::Printed{group.name} << ", " << detail::Printed{group.members} << ", "
@@ -87,7 +84,6 @@ struct TopicDescription {
 [[nodiscard]] inline bool operator==(const TopicDescription &a, const TopicDescription &b) {
     return a.partitions == b.partitions && a.groups == b.groups;
 }
-
 
 /// Prints TopicDescription([PartitionDescription(…)], [GroupDescription(…)]).
 inline std::ostream &operator<<(std::ostream &out, const TopicDescription &topic) {

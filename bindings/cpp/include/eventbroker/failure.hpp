@@ -30,7 +30,6 @@ struct Failure {
     return a.record == b.record && a.reason == b.reason && a.member == b.member && a.time == b.time;
 }
 
-
 /// Prints Failure(ConsumerRecord(…), "no credit", "m1", 1700000000000).
 inline std::ostream &operator<<(std::ostream &out, const Failure &failure) {
     return out << "Failure(" << failure.record << ", " << detail::Excerpt{failure.reason} << ", "

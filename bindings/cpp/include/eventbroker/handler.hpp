@@ -29,7 +29,6 @@ struct Message {
     return a.offset == b.offset && a.attempt == b.attempt && a.topic == b.topic && a.payload == b.payload;
 }
 
-
 /// Prints Message("orders", 17, "payload", 1).
 inline std::ostream &operator<<(std::ostream &out, const Message &message) {
     return out << "Message(" << std::quoted(message.topic) << ", " << message.offset << ", "

@@ -171,7 +171,9 @@ class Host : public std::enable_shared_from_this<Host> {
     }
 
     void work(Threads::Thread &thread, std::shared_ptr<Worker> worker, std::unique_ptr<Workspace> workspace) {
-        { const std::lock_guard subscribed(registration_); } // waits until the lane has its handle
+        {
+            const std::lock_guard subscribed(registration_); // waits until the lane has its handle
+        }
         try {
             while (serve(thread, *workspace, worker)) {
             }

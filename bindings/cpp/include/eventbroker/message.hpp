@@ -46,7 +46,6 @@ struct Delivery {
     return a.offset == b.offset && a.attempt == b.attempt && a.topic == b.topic && a.payload == b.payload;
 }
 
-
 /// Prints Delivery("orders", 17, "payload", 1).
 inline std::ostream &operator<<(std::ostream &out, const Delivery &delivery) {
     return out << "Delivery(" << std::quoted(delivery.topic) << ", " << delivery.offset << ", "

@@ -25,7 +25,6 @@ struct Receipt {
     return a.partition == b.partition && a.offset == b.offset && a.duplicate == b.duplicate;
 }
 
-
 /// Prints Receipt(0, 17), or Receipt(0, 17, duplicate).
 inline std::ostream &operator<<(std::ostream &out, const Receipt &receipt) {
     return out << "Receipt(" << receipt.partition << ", " << receipt.offset

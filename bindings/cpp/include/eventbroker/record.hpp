@@ -29,7 +29,6 @@ struct BrokerRecord {
     return a.partition == b.partition && a.offset == b.offset && a.topic == b.topic && a.payload == b.payload;
 }
 
-
 /// Prints BrokerRecord("orders", 0, 17, "payload").
 inline std::ostream &operator<<(std::ostream &out, const BrokerRecord &record) {
     return out << "BrokerRecord(" << std::quoted(record.topic) << ", " << record.partition << ", " << record.offset
@@ -51,7 +50,6 @@ struct BrokerPosition {
 [[nodiscard]] inline bool operator==(const BrokerPosition &a, const BrokerPosition &b) {
     return a.partition == b.partition && a.offset == b.offset;
 }
-
 
 /// Prints BrokerPosition(0, 17).
 inline std::ostream &operator<<(std::ostream &out, const BrokerPosition &position) {
