@@ -22,6 +22,10 @@ else()
   set(warnings -Wall -Wextra -Wpedantic -Werror)
   set(optimize -Og)
 endif()
+if(CMAKE_SYSTEM_NAME STREQUAL Linux)
+  # The kit and some steps choose another library with LD_LIBRARY_PATH. Some linkers by default let the rpath win.
+  add_link_options(LINKER:--enable-new-dtags)
+endif()
 if(MINGW)
   add_link_options(-static) # otherwise the programs need the compiler's DLLs
   if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
