@@ -17,9 +17,9 @@ from tempfile import TemporaryDirectory
 from typing import Any
 
 # pip compares requires-python only after the build. So an older Python must get as far as here.
-if sys.version_info < (3, 10):  # noqa: UP036
+if sys.version_info < (3, 15):  # noqa: UP036
     sys.exit(
-        f"eventbroker needs Python 3.10 or later, but this is {platform.python_version()}; "
+        f"eventbroker needs Python 3.15 or later, but this is {platform.python_version()}; "
         "get one from python.org or Homebrew, and create the virtual environment with it"
     )
 
@@ -44,7 +44,7 @@ __all__ = [
 def get_requires_for_build_wheel(config_settings: dict[str, Any] | None = None) -> list[str]:
     """Return the packages that building a wheel needs."""
     needed = hatchling.get_requires_for_build_wheel(config_settings)
-    return [*needed, "auditwheel>=6.4", "patchelf>=0.17"] if _is_for_linux() else needed
+    return [*needed, "auditwheel>=6.8", "patchelf>=0.19"] if _is_for_linux() else needed
 
 
 def build_wheel(

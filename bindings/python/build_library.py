@@ -3,8 +3,6 @@
 To build for another system or processor, set _PYTHON_HOST_PLATFORM and CC, as ci/release does.
 """
 
-from __future__ import annotations
-
 import os
 import platform
 import re

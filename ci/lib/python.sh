@@ -6,8 +6,8 @@ python_tests() (
     cd "$root/bindings/python" && EVENTBROKER_PURE=$1 flock --shared --close "$build/python.lock" "$build/venv/bin/pytest" -q "${@:2}"
 )
 
-# The oldest version, the newest, and a free-threaded build. release.yaml has the same list.
-python_versions=(3.10 3.15 3.14t)
+# With the GIL, and free-threaded. release.yaml has the same list.
+python_versions=(3.15 3.15t)
 
 # find_python VERSION: prints the path of this Python. It looks in the PATH and in pyenv, and then takes it
 # from conda-forge if the machine has micromamba.
@@ -17,10 +17,8 @@ find_python() {
     for python in "python$1" "${PYENV_ROOT:-$HOME/.pyenv}/versions/${1%t}"*/bin/python "$tool/bin/python"; do
         [[ $("$python" -c "import ctypes, ensurepip; $show" 2>/dev/null) != "$1" ]] || { command -v "$python" && return; }
     done
-    case $1 in
-        *t) package=python-freethreading=${1%t} ;;
-        3.9 | 3.10) package=python=$1 ;; # each has only one build
-    esac
+    [[ $1 != *t ]] || package=python-freethreading=${1%t}
+    [[ $1 != 3.9 ]] || package=python=$1 # it has only one build
     command -v micromamba >/dev/null &&
         micromamba create --yes --quiet --prefix "$tool" --override-channels --channel conda-forge "$package" >&2 &&
         echo "$tool/bin/python"
@@ -34,7 +32,7 @@ python_environment() {
 
 # python_interpreters builds one wheel and tests it with each version. Its last line names those that it left out.
 python_interpreters() {
-    local version python tested=() with_gil=() missing=()
+    local version python tested=() missing=()
     folder=$(mktemp -d)
     trap 'rm -rf "$folder"' EXIT # runs at the end of the step, which is a subshell
     cd "$root/bindings/python" || return
@@ -43,14 +41,11 @@ python_interpreters() {
         python=$(find_python "$version") || { missing+=("$version") && continue; }
         python_environment "$python" "$folder/$version" dramatiq pyinstaller pytest-xdist
         tests/installed.sh "$folder/$version" "$folder"/eventbroker-*.whl
-        # All tests, because a new version may break the accelerator, and only without the GIL threads run at once.
-        # gevent may have no wheel for these builds.
-        [[ $version == "${python_versions[0]}" ]] || "$folder/$version/bin/pytest" -q -n auto --ignore tests/test_greenlets.py
-        [[ $version == *t ]] || with_gil+=("$version")
+        # All tests, because only without the GIL threads run at once. gevent may have no wheel for this build.
+        [[ $version != *t ]] || "$folder/$version/bin/pytest" -q -n auto --ignore tests/test_greenlets.py
         tested+=("$version")
     done
     [[ ${#tested[@]} -gt 0 ]] || { echo "needs Python ${missing[*]}, or micromamba to install them" && exit "$exit_skipped"; }
-    python_headers "${with_gil[@]}"
     echo "tested with Python ${tested[*]}; left out: ${missing[*]:-none}"
 }
 
@@ -60,19 +55,7 @@ python_too_old() {
     python=$(find_python 3.9) || { echo 'needs Python 3.9, or micromamba to install it' && exit "$exit_skipped"; }
     "$python" -m venv --clear "$folder"
     ! output=$("$folder/bin/pip" install "$root/bindings/python" 2>&1) || die 'Python 3.9 installs the package'
-    [[ $output == *'needs Python 3.10 or later, but this is 3.9.'* && $output != *Traceback* ]] || die "$output"
-}
-
-# python_headers VERSION...: builds the accelerator with the headers of each version, and tests it with each.
-python_headers() {
-    local builder runner
-    mkdir "$folder/copy"
-    cp -r src tests pyproject.toml "$folder/copy"
-    export EVENTBROKER_LIBRARY=$build/lib/libeventbroker.so.2 EVENTBROKER_PURE=0 PYTHONPATH=$root/conformance/adapters/python
-    for builder in "$@"; do
-        CC="${CC:-gcc} -Werror" accel/build.sh "$folder/copy/src/eventbroker" "$folder/$builder/bin/python"
-        for runner in "$@"; do "$folder/$runner/bin/pytest" -q "$folder"/copy/tests/test_{accelerator,calls}.py; done
-    done
+    [[ $output == *'needs Python 3.15 or later, but this is 3.9.'* && $output != *Traceback* ]] || die "$output"
 }
 
 # With setproctitle, the servers overwrite the arguments of the process before the Go runtime reads them.
@@ -90,7 +73,7 @@ python_django() {
         folder=$(mktemp -d) # the server may run as another user, who cannot read the checkout
         trap 'rm -rf "$folder"' EXIT
         chmod 755 "$folder"
-        micromamba create --yes --quiet --prefix "$folder/postgresql" --override-channels --channel conda-forge postgresql=17
+        micromamba create --yes --quiet --prefix "$folder/postgresql" --override-channels --channel conda-forge postgresql=18
         programs=$folder/postgresql/bin
     fi
     python_environment python3 "$build/venv-django" django==6.1.4 'psycopg[binary]==3.3.11'

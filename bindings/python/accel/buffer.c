@@ -29,16 +29,8 @@ void buffer_free(Buffer *buffer) {
     buffer->heap = NULL;
 }
 
-/* Returns whether a tuple has only its items. Since Python 3.14 it also caches its hash, which PyType_GenericAlloc
- * would set to 0. */
-static int has_simple_tuples(void) {
-    static int known = -1; /* guarded by the GIL */
-    if (known < 0)
-        known = strcmp(Py_GetVersion(), "3.14") < 0;
-    return known;
-}
-
-/* Returns tuple.__new__(type, items), and takes over the reference to items. */
+/* Returns tuple.__new__(type, items), and takes over the reference to items. PyType_GenericAlloc would be
+ * quicker, but it sets the cached hash of a tuple to 0. */
 static PyObject *convert_tuple(PyTypeObject *type, PyObject *items) {
     const newfunc create = (newfunc)PyType_GetSlot(&PyTuple_Type, Py_tp_new);
     PyObject *args = PyTuple_Pack(1, items);
@@ -50,8 +42,7 @@ static PyObject *convert_tuple(PyTypeObject *type, PyObject *items) {
 
 /* Takes over the references to the fields, of which one may be NULL after an error. */
 PyObject *make_tuple(PyTypeObject *type, int count, PyObject **fields) {
-    const int is_simple = has_simple_tuples();
-    PyObject *tuple = is_simple ? PyType_GenericAlloc(type, count) : PyTuple_New(count);
+    PyObject *tuple = PyTuple_New(count);
     int failed = tuple == NULL;
     for (int i = 0; i < count; i++)
         if (fields[i] == NULL)
@@ -62,7 +53,7 @@ PyObject *make_tuple(PyTypeObject *type, int count, PyObject **fields) {
             PyTuple_SetItem(tuple, i, fields[i]);
     if (failed)
         Py_CLEAR(tuple);
-    return failed || is_simple ? tuple : convert_tuple(type, tuple);
+    return failed ? tuple : convert_tuple(type, tuple);
 }
 
 PyObject *make_payload(const Buffer *buffer, const char *data, Py_ssize_t size) {

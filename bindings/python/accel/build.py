@@ -1,11 +1,9 @@
 """Builds the accelerator for this Python into a folder: python accel/build.py FOLDER.
 
-It works with Python 3.10 and later, except free-threaded builds. The package works without the
-accelerator, too. CC is the compiler, and may contain options; on macOS, ARCHFLAGS adds to them.
+It needs a Python that is not free-threaded. The package works without the accelerator, too.
+CC is the compiler, and may contain options; on macOS, ARCHFLAGS adds to them.
 To build for Windows on another system, set WINDOWS_PYTHON to the folder of a Python for Windows.
 """
-
-from __future__ import annotations
 
 import os
 import re
@@ -29,8 +27,7 @@ class _System(NamedTuple):
 def _find_system() -> _System:
     if sys.platform == "win32" or os.environ.get("WINDOWS_PYTHON"):
         python = Path(os.environ.get("WINDOWS_PYTHON") or sys.base_prefix).absolute()
-        # The headers of an older Python define MS_WIN64 only for Microsoft's compiler.
-        flags = ["-DMS_WIN64=", "-s", "-static", str(python / "libs" / "python3.lib")]
+        flags = ["-s", "-static", str(python / "libs" / "python3.lib")]
         return _System("_accel.pyd", python / "include", flags)
     flags = ["-fPIC", "-fvisibility=hidden"]
     if sysconfig.get_platform().startswith("macosx"):
@@ -59,7 +56,13 @@ def _build(folder: Path) -> str | None:
     headers = _HERE.parent / "go" / "cabi"  # in an sdist
     if not headers.is_dir():
         headers = _HERE.parents[2] / "cabi"
-    options += ["-std=gnu11", "-O2", "-g0", "-Wall", "-Wextra"]
+    options += [
+        "-std=gnu2x",
+        "-O2",
+        "-g0",
+        "-Wall",
+        "-Wextra",
+    ]  # C23, as GCC 12 for Windows calls it
     options += ["-isystem", str(system.include), "-I", str(headers)]
     options += [*map(str, sorted(_HERE.glob("*.c"))), *system.flags]
     options += ["-shared"]  # after -static, or Zig makes no DLL

@@ -123,7 +123,7 @@ static int is_final(int64_t status) { return status == EB_TIMED_OUT || status ==
 
 /* Returns None, so that Python repeats the failed call, or raises its final error. */
 PyObject *give_up(PyObject *self, int64_t status) {
-    return is_final(status) ? PyObject_CallMethod(self, "_check", "L", (long long)status) : Py_NewRef(Py_None);
+    return is_final(status) ? PyObject_CallMethod(self, "_check", "L", (long long)status) : Py_None;
 }
 
 /* Calls the Python method after a refusal, or after a call that was not made. It raises a final error. */

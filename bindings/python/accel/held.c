@@ -1,7 +1,7 @@
 /* held.c - Held, the base class of HeldRecord, which has its fields. See _service/held_record.py. */
-#include "accel.h"
+#include <stddef.h>
 
-#include <structmember.h> // after Python.h
+#include "accel.h"
 
 typedef struct {
     PyObject_HEAD PyObject *member, *topic, *payload, *attributes;
@@ -9,14 +9,14 @@ typedef struct {
 } Held;
 
 static PyMemberDef members[] = {
-    {"_member", T_OBJECT_EX, offsetof(Held, member), 0, NULL},
-    {"_topic", T_OBJECT_EX, offsetof(Held, topic), 0, NULL},
-    {"_payload", T_OBJECT_EX, offsetof(Held, payload), 0, NULL},
-    {"_attributes", T_OBJECT_EX, offsetof(Held, attributes), 0, NULL},
-    {"_partition", T_LONGLONG, offsetof(Held, partition), 0, NULL},
-    {"_offset", T_LONGLONG, offsetof(Held, offset), 0, NULL},
-    {"_attempt", T_LONGLONG, offsetof(Held, attempt), 0, NULL},
-    {"_delivery", T_LONGLONG, offsetof(Held, delivery), 0, NULL},
+    {"_member", Py_T_OBJECT_EX, offsetof(Held, member), 0, NULL},
+    {"_topic", Py_T_OBJECT_EX, offsetof(Held, topic), 0, NULL},
+    {"_payload", Py_T_OBJECT_EX, offsetof(Held, payload), 0, NULL},
+    {"_attributes", Py_T_OBJECT_EX, offsetof(Held, attributes), 0, NULL},
+    {"_partition", Py_T_LONGLONG, offsetof(Held, partition), 0, NULL},
+    {"_offset", Py_T_LONGLONG, offsetof(Held, offset), 0, NULL},
+    {"_attempt", Py_T_LONGLONG, offsetof(Held, attempt), 0, NULL},
+    {"_delivery", Py_T_LONGLONG, offsetof(Held, delivery), 0, NULL},
     {NULL, 0, 0, 0, NULL},
 };
 

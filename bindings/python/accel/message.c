@@ -29,7 +29,7 @@ METHOD(poll) {
         result = make_delivery(&buffer, RESULT_TYPE(self, 0), args[0]);
     buffer_free(&buffer);
     if (found == 0)
-        return Py_NewRef(Py_None);
+        Py_RETURN_NONE;
     return found == 1 ? result : call_python(self, &call, "poll");
 }
 

@@ -46,7 +46,7 @@ static PyObject *make_message(const Loop *loop, PyObject *subscriber) {
 static PyObject *make_context(Loop *loop, PyObject *subscriber) {
     PyObject *copy = PyTuple_GetItem(subscriber, COPY_CONTEXT);
     if (copy == Py_None)
-        return Py_NewRef(Py_None);
+        Py_RETURN_NONE;
     PyObject *context = PyObject_CallNoArgs(copy);
     if (context != NULL && loop->run == NULL) {
         loop->run = PyObject_GetAttrString((PyObject *)Py_TYPE(context), "run");
@@ -101,21 +101,10 @@ static PyObject *find_and_call(Loop *loop) {
     return result;
 }
 
-static PyObject *take_exception(void) {
-    PyObject *type, *value, *traceback;
-    PyErr_Fetch(&type, &value, &traceback);
-    PyErr_NormalizeException(&type, &value, &traceback);
-    if (traceback != NULL)
-        PyException_SetTraceback(value, traceback);
-    Py_XDECREF(type);
-    Py_XDECREF(traceback);
-    return value;
-}
-
 /* Lets the caller settle with a result of find_and_call, and releases that result. Returns 0 after an exception. */
 static int settle(Loop *loop, PyObject *result) {
     if (result == NULL)
-        result = take_exception();
+        result = PyErr_GetRaisedException();
     PyObject *status =
         PyObject_CallMethod(loop->caller, "settle", "KO", (unsigned long long)loop->delivery->token, result);
     Py_DECREF(result);
@@ -205,7 +194,7 @@ static PyObject *pubsub_drain(PyObject *module, PyObject *const *args, Py_ssize_
     (void)module;
     Loop loop;
     uint64_t walk = 0;
-    if (!begin(&loop, args, count, 4) || PyErr_CheckSignals() < 0)
+    if (!begin(&loop, args, count, 4))
         return NULL;
     const int64_t status = library.eb_pubsub_drain(PyLong_AsUnsignedLongLongMask(args[3]), &walk);
     return walk == 0 ? PyLong_FromLongLong(status) : walk_through(&loop, walk);
@@ -217,8 +206,6 @@ static PyObject *pubsub_publish(PyObject *module, PyObject *const *args, Py_ssiz
     int64_t handle;
     int64_t offset = EB_INVALID_ARGUMENT;
     Text topic, payload;
-    if (PyErr_CheckSignals() < 0)
-        return NULL;
     if (count == 4 && get_integer(args[0], &handle) && get_text(args[2], &topic) &&
         (args[1] == Py_True ? get_bytes : get_text)(args[3], &payload))
         UNLOCKED_IF(payload.size > LARGE_COPY,

@@ -114,7 +114,7 @@ PyObject *try_send_record(PyObject *self, const Call *call) {
     int64_t bits;
     if (!has_positional(call, 3 + OPTIONS) || !get_integer(call->args[2 + OPTIONS], &bits) ||
         !get_send(self, call->args[0], call->args[1], call->args + 2, &send))
-        return Py_NewRef(Py_None);
+        Py_RETURN_NONE;
     const int64_t status = send_now(NO_WAIT(self) | (uint64_t)bits, &send, &receipt);
     free_send(&send);
     return status >= 0 ? make_position(self, &receipt) : give_up(self, status);

@@ -141,7 +141,7 @@ PyObject *try_send_records(PyObject *self, const Call *call) {
     int64_t size, bits, status;
     if (!has_positional(call, 4) || !get_text(call->args[0], &topic) || !get_batch(call->args[1], &array, &size) ||
         !is_timeout(call->args[2]) || !get_integer(call->args[3], &bits))
-        return Py_NewRef(Py_None);
+        Py_RETURN_NONE;
     const eb_event_producer_record *records = (const eb_event_producer_record *)array.data;
     const Py_ssize_t count = array.size / (Py_ssize_t)sizeof *records;
     const uint64_t handle = NO_WAIT(self) | (uint64_t)bits;

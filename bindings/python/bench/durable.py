@@ -4,8 +4,6 @@ ci/suites/bench/experiment/durable.go starts this program, and describes its arg
 output.
 """
 
-from __future__ import annotations
-
 import asyncio
 import os
 import sys

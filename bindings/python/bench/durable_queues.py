@@ -1,7 +1,5 @@
 """The queues of durable.py. A send returns when the disk has its record, unless the sync is off."""
 
-from __future__ import annotations
-
 import asyncio
 import socket
 import sqlite3

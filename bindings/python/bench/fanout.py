@@ -4,8 +4,6 @@ ci/suites/bench/experiment/fanout.go starts this program, and describes its argu
 output.
 """
 
-from __future__ import annotations
-
 import sys
 import threading
 from importlib import import_module

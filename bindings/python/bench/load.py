@@ -1,7 +1,5 @@
 """Answers the input of a side; ci/suites/bench/experiment/serve.go describes its lines."""
 
-from __future__ import annotations
-
 import os
 import sys
 import time

@@ -1,7 +1,5 @@
 """The queues of other libraries. Each function measures one, and ends the process."""
 
-from __future__ import annotations
-
 import asyncio
 import threading
 from contextlib import suppress
@@ -153,7 +151,7 @@ async def jetstream(workers: int, urls: str) -> None:
         for stored in [await js.publish_async(TOPIC, data) for _ in range(count)]:
             try:
                 await stored
-            except errors.NoStreamResponseError:  # noqa: PERF203
+            except errors.NoStreamResponseError:
                 await asyncio.sleep(0.1)
                 await send(payload, 1)
 

@@ -1,7 +1,5 @@
 """Has publish, poll and ack as the contract specifies them, behind one lock."""
 
-from __future__ import annotations
-
 import re
 import threading
 from collections import deque

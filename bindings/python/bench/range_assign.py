@@ -4,8 +4,6 @@ ci/suites/bench/experiment/assign.go starts this program, and describes its argu
 output.
 """
 
-from __future__ import annotations
-
 import sys
 from functools import partial
 from importlib import import_module
@@ -35,9 +33,11 @@ def kafka_python(ids: list[str]) -> Assigner:
     assignor = import_module("kafka.coordinator.assignors.range").RangePartitionAssignor
     partitions = {topic: {*range(len(ids))} for topic in TOPICS}
     cluster = SimpleNamespace(partitions_for_topic=partitions.get)
-    assign = partial(
-        assignor.assign, cluster, {member: assignor.metadata(TOPICS) for member in ids}
-    )
+    members = [
+        SimpleNamespace(member_id=one, group_instance_id=None, metadata=assignor.metadata(TOPICS))
+        for one in ids
+    ]
+    assign = partial(assignor.assign, cluster, members)
     if {member: dict(owned.assignment) for member, owned in assign().items()} != ours(ids)():
         raise SystemExit("kafka-python assigns other partitions")
     return assign

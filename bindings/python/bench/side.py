@@ -7,8 +7,6 @@ arguments, it becomes the processes of crowd.py.
 
 # ruff: noqa: PLC0415
 
-from __future__ import annotations
-
 import sys
 from itertools import cycle, islice
 from typing import TYPE_CHECKING, Any

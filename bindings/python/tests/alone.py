@@ -6,8 +6,6 @@ ignores a Ctrl-C that comes while it finalizes the broker of another test.
 With EVENTBROKER_TEST_ALONE=1, such a test stays in pytest's process, where a debugger can reach it.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import subprocess

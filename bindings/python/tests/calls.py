@@ -1,7 +1,5 @@
 """Every call of the package, with good arguments."""
 
-from __future__ import annotations
-
 import inspect
 import tempfile
 from pathlib import Path

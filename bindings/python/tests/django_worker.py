@@ -1,7 +1,5 @@
 """The recipe for Django, with its own PostgreSQL. ci/prove installs both and runs this file."""
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

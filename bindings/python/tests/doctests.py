@@ -1,7 +1,5 @@
 """Runs the examples in the docstrings without pytest."""
 
-from __future__ import annotations
-
 import doctest
 import importlib
 import pkgutil

@@ -5,8 +5,6 @@ for Redis. That package lacks the tests of the folder middleware. Tests without 
 out, and so are those that do not apply. test_dramatiq_command.py tests dramatiq's command.
 """
 
-from __future__ import annotations
-
 import sys
 import time
 from contextlib import closing, contextmanager

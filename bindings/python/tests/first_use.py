@@ -4,8 +4,6 @@ pip installs a wheel, an sdist or a URL into a new environment. The README's wor
 and the command shows that file. Only the standard library is needed.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import subprocess

@@ -1,7 +1,5 @@
 """Servers that import the application and then fork. ci/prove installs them and runs this file."""
 
-from __future__ import annotations
-
 import os
 import socket
 import subprocess

@@ -1,8 +1,5 @@
 """Handlers for the tests of the pub-sub broker, and what tests with threads need."""
 
-from __future__ import annotations
-
-import gc
 import re
 import sys
 import threading
@@ -25,8 +22,6 @@ if TYPE_CHECKING:
 HANG = 60  # seconds after which a test stops waiting for another thread
 PROGRAM_HANG = 300  # seconds after which it stops waiting for a program, on a busy machine
 
-_reading_stacks = threading.Lock()  # held while stack_of has switched off the garbage collector
-
 
 def location(function: Callable[..., object], lines: int) -> str:
     """Return the end of the reason for an exception this many lines below the function's `def`."""
@@ -44,10 +39,7 @@ def eventually(holds: Callable[[], object]) -> None:
 
 def stack_of(thread: int | None) -> list[FrameType]:
     """Return the frames of a thread, with the innermost first."""
-    with _reading_stacks:
-        gc.disable()  # in Python 3.11, a finalizer in _current_frames can deadlock
-        innermost = sys._current_frames().get(thread or 0)
-        gc.enable()
+    innermost = sys._current_frames().get(thread or 0)
     return [frame for frame, _ in walk_stack(innermost)] if innermost else []
 
 

@@ -1,7 +1,5 @@
 """The homes of a broker, including a cluster with a real server and replica."""
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

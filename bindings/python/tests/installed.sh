@@ -107,7 +107,7 @@ END
 run_tests() {
     local files=("${tests[@]/#/tests/test_}")
     files=("${files[@]/%/.py}")
-    cp -r "$project/tests" "$project/pyproject.toml" "$work"
+    cp -R "$project/tests" "$project/pyproject.toml" "$work"
     local adapter=$project/../../conformance/adapters/python # conftest.py imports a part of it
     (cd "$work" && PYTHONPATH=$(packages_of_venv):$adapter \
         "$work/empty/bin/python" -m pytest -q "${files[@]}" --pyargs eventbroker)

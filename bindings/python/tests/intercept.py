@@ -1,7 +1,5 @@
 """Shows what reaches the library."""
 
-from __future__ import annotations
-
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any, NoReturn
 

@@ -1,7 +1,5 @@
 """Programs that send signals to run and arun. test_run.py starts them in other processes."""
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 import os

@@ -1,7 +1,5 @@
 """What the tests do differently on Linux, macOS and Windows."""
 
-from __future__ import annotations
-
 import ctypes
 import os
 import signal

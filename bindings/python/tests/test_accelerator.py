@@ -3,8 +3,6 @@
 ci/test runs all other tests with the accelerator, and ci/prove without it.
 """
 
-from __future__ import annotations
-
 import copy
 import gc
 import inspect
@@ -126,8 +124,6 @@ def test_reference_counts_stay_the_same() -> None:
     name = f"topic-{os.getpid()}"  # a constant may be immortal, and then its count means nothing
     kept: list[Any] = [BrokerRecord, Delivery, Topic, Consumer, name]
     kept += [ConsumerRecord, Taken, Position]
-    if sys.version_info < (3, 12):  # later they are immortal, and their counts mean nothing
-        kept += [None, True, False]
     with EventBroker(5000, kafka_limits=True) as broker, MessageBroker(1) as messages:
         broker.create(name, 1)
         messages.create_topic(name)

@@ -1,7 +1,5 @@
 """A cancelled scope of anyio cancels every later wait, too. Clean-ups must still be awaited."""
 
-from __future__ import annotations
-
 import asyncio
 import threading
 from functools import partial

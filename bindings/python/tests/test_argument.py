@@ -3,8 +3,6 @@
 The corpus proves what the library checks: ranges, None, long integers, names.
 """
 
-from __future__ import annotations
-
 import math
 import tracemalloc
 from decimal import Decimal

@@ -1,7 +1,5 @@
 """What aserve adds to the rules of services, which the corpus proves."""
 
-from __future__ import annotations
-
 import asyncio
 import gc
 import signal
@@ -84,12 +82,9 @@ def test_everything_runs_in_the_callers_loop_and_ends_with_the_block(broker: Eve
 
 @pytest.mark.parametrize("is_eager", [False, True])
 def test_as_many_handlers_run_as_there_are_workers(broker: EventBroker, is_eager: bool) -> None:
-    if is_eager and sys.version_info < (3, 12):
-        pytest.skip("eager tasks need Python 3.12")
-
     async def main() -> None:
         if is_eager:
-            asyncio.get_running_loop().set_task_factory(vars(asyncio)["eager_task_factory"])
+            asyncio.get_running_loop().set_task_factory(asyncio.eager_task_factory)
         running: set[object] = set()
         full = asyncio.Event()
         counts = []

@@ -1,7 +1,5 @@
 """Types and lists in eventbroker.assign. The corpus proves the bytes and the assignments."""
 
-from __future__ import annotations
-
 from collections import ChainMap
 from dataclasses import replace
 from enum import IntEnum

@@ -1,7 +1,5 @@
 """Handlers of a PubSub that are async functions, and warnings about common mistakes."""
 
-from __future__ import annotations
-
 import asyncio
 import re
 import threading

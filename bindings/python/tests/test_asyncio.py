@@ -1,7 +1,5 @@
 """Consumer.anext: asyncio's tasks wait for records through the poller of their event loop."""
 
-from __future__ import annotations
-
 import asyncio
 import gc
 import random
@@ -224,6 +222,5 @@ atexit.register(lambda: (loop.run_until_complete(take()), asyncio.run(take())))
 
 
 def test_exit_functions_can_wait(run_python: Callable[..., Any], kind: str) -> None:
-    """Python 3.12 starts no thread for them."""
     done = run_python(EXIT.format(kind == "pipe"))
     assert (done.stdout, done.stderr, done.returncode) == ("[1]\n" * 3, "", 0)

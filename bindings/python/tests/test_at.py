@@ -1,7 +1,5 @@
 """What Python adds to at, create and retry_for. The cases test their rules and defaults."""
 
-from __future__ import annotations
-
 import asyncio
 import math
 import threading

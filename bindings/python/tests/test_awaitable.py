@@ -1,7 +1,5 @@
 """The forms of calls that can be awaited. The corpus proves those of events and messages."""
 
-from __future__ import annotations
-
 import asyncio
 import inspect
 import time

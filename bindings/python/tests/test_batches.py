@@ -1,7 +1,5 @@
 """Loops over Records.batches: what is special in Python. The corpus has the rules."""
 
-from __future__ import annotations
-
 import asyncio
 import threading
 from contextlib import suppress

@@ -3,8 +3,6 @@
 mypy reads these tests, too: it fails if a type is another one, or if a wrong one is no error.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any, get_type_hints
 
 import pytest
@@ -25,7 +23,7 @@ from eventbroker import (
 )
 
 if TYPE_CHECKING:
-    from typing_extensions import assert_type
+    from typing import assert_type
 else:
 
     def assert_type(value: object, kind: Any) -> None:
@@ -183,10 +181,17 @@ def test_a_key_stays_bytes_if_the_payload_is_replaced() -> None:
         assert record._replace(payload="x")._replace(attempt=2).key == RAW
 
 
-@pytest.mark.parametrize("name", ["BrokerRecord", "Consumer", "Records", "Service", "Taken"])
+GENERIC = """
+    AsyncService Batch Batches BrokerRecord Consumer ConsumerRecord DeadLetter DelayedRecord
+    Delivery EventBroker Failure HeldRecord Message MessageBroker PendingRecord Problem
+    ProducerRecord PubSub Records Service Taken Topic
+"""
+
+
+@pytest.mark.parametrize("name", GENERIC.split())
 def test_annotations_may_name_the_type_at_runtime(name: str) -> None:
     assert getattr(eventbroker, name)[bytes]
-    assert get_type_hints(BrokerRecord)["payload"] == str | bytes
+    assert get_type_hints(BrokerRecord)["payload"].__bound__ == str | bytes
     assert get_type_hints(EventBroker.create)["topic"] is str
 
 

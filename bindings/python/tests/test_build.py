@@ -1,7 +1,5 @@
 """pip builds a wheel with the library and the program, or says in one sentence why it cannot."""
 
-from __future__ import annotations
-
 import os
 import re
 import shutil
@@ -232,9 +230,9 @@ print(build_backend.build_wheel({str(tmp_path)!r}).partition("-py3-none-")[2])
 
 def test_an_old_python_is_named_before_hatchling_is_needed(tmp_path: Path) -> None:
     """ci/prove tries a real Python 3.9."""
-    program = "import sys; sys.version_info = (3, 9, 6); sys.modules['hatchling'] = None\n"
+    program = "import sys; sys.version_info = (3, 14, 0); sys.modules['hatchling'] = None\n"
     [line] = build(PROJECT, tmp_path, program).splitlines()
-    assert line.startswith("eventbroker needs Python 3.10 or later, but this is ")
+    assert line.startswith("eventbroker needs Python 3.15 or later, but this is ")
 
 
 def test_an_old_go_is_named(tmp_path: Path) -> None:

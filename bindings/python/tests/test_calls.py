@@ -1,7 +1,5 @@
 """What the binding adds to the calls. The corpus proves what they do."""
 
-from __future__ import annotations
-
 import inspect
 from typing import Any
 

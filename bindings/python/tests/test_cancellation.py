@@ -1,9 +1,6 @@
 """A cancelled asend whose record is published returns its position. The cancellation follows."""
 
-from __future__ import annotations
-
 import asyncio
-import sys
 import threading
 from contextlib import nullcontext, suppress
 from typing import TYPE_CHECKING, Any
@@ -21,9 +18,6 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Coroutine, Iterator
     from pathlib import Path
 
-needs_cancelling = pytest.mark.skipif(sys.version_info < (3, 11), reason="needs Task.cancelling")
-aio: Any = asyncio  # with the names that Python 3.10 lacks
-
 
 @pytest.fixture(params=["memory", "file"])
 def full(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[EventBroker]:
@@ -39,6 +33,12 @@ def open_file(folder: Path, capacity: int) -> EventBroker:
     broker: EventBroker = EventBroker.at(folder / "o.db", capacity=capacity)
     broker.create("t", 1)
     return broker
+
+
+def current_task() -> asyncio.Task[Any]:
+    task = asyncio.current_task()
+    assert task
+    return task
 
 
 def count_sent(broker: EventBroker) -> int:
@@ -81,28 +81,17 @@ def test_a_task_without_room_is_cancelled(full: EventBroker) -> None:
     assert count_sent(full) == 1
 
 
-@needs_cancelling
 def test_the_next_await_is_cancelled(full: EventBroker) -> None:
     async def work() -> object:
         position = await full.asend("t", "x", timeout=None)
         with pytest.raises(asyncio.CancelledError, match="why"):
             await asyncio.Event().wait()
         await asyncio.sleep(0)  # only once
-        return position, aio.current_task().cancelling()
+        return position, current_task().cancelling()
 
     assert cancel_too_late(full, work()).result() == ((0, 1), 1)
 
 
-@pytest.mark.skipif(sys.version_info >= (3, 11), reason="has Task.cancelling")
-@pytest.mark.parametrize("start", [lambda call: call, asyncio.create_task], ids=["call", "task"])
-def test_python_3_10_cancels_a_longer_task_at_once(full: EventBroker, start: Any) -> None:
-    async def work() -> None:
-        await start(full.asend("t", "x", timeout=None))
-
-    assert cancel_too_late(full, work()).cancelled()
-
-
-@needs_cancelling
 def test_the_next_send_has_no_effect(full: EventBroker) -> None:
     async def work() -> None:
         await full.asend("t", "x", timeout=None)
@@ -113,7 +102,6 @@ def test_the_next_send_has_no_effect(full: EventBroker) -> None:
     assert count_sent(full) == 2
 
 
-@needs_cancelling
 def test_a_task_that_awaits_the_sending_task_is_cancelled(full: EventBroker) -> None:
     positions: list[Position] = []
 
@@ -128,7 +116,6 @@ def test_a_task_that_awaits_the_sending_task_is_cancelled(full: EventBroker) -> 
     assert positions == [(0, 1)]
 
 
-@needs_cancelling
 def test_a_task_that_awaits_one_sending_task_after_another_is_cancelled() -> None:
     positions: list[Position] = []
 
@@ -147,7 +134,6 @@ def test_a_task_that_awaits_one_sending_task_after_another_is_cancelled() -> Non
     assert positions == [(0, 1), (0, 1)]
 
 
-@needs_cancelling
 def test_the_second_task_that_awaits_the_sending_task_is_cancelled(full: EventBroker) -> None:
     async def work() -> None:
         sending = asyncio.create_task(full.asend("t", "x", timeout=None))
@@ -161,7 +147,6 @@ def test_the_second_task_that_awaits_the_sending_task_is_cancelled(full: EventBr
     assert others[0].result() == (0, 1)
 
 
-@needs_cancelling
 @pytest.mark.parametrize("turns", [None, 0, 1, 2])
 def test_a_send_that_waits_for_an_executor_keeps_the_cancellation(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, turns: int | None
@@ -203,7 +188,7 @@ def test_a_send_that_waits_for_an_executor_keeps_the_cancellation(
 def test_a_clean_up_that_cancels_the_sending_task_goes_on(full: EventBroker) -> None:
     async def main() -> None:
         sending = asyncio.create_task(full.asend("t", "x", timeout=None))
-        aio.current_task().cancel()
+        current_task().cancel()
         with suppress(asyncio.CancelledError):
             await asyncio.sleep(0)
         await make_room_when_waiting(full)
@@ -225,7 +210,6 @@ def on_wait(monkeypatch: pytest.MonkeyPatch, broker: EventBroker, end: Callable[
     monkeypatch.setattr("eventbroker._native.abi.event_poller_watch", watch)
 
 
-@needs_cancelling
 @pytest.mark.parametrize("is_also_cancelled", [False, True])
 def test_a_timeout_is_taken_back(
     full: EventBroker, monkeypatch: pytest.MonkeyPatch, is_also_cancelled: bool
@@ -236,9 +220,9 @@ def test_a_timeout_is_taken_back(
         def expire() -> None:
             limit.reschedule(0)
             if is_also_cancelled:
-                asyncio.get_running_loop().call_soon(aio.current_task().cancel)
+                asyncio.get_running_loop().call_soon(current_task().cancel)
 
-        async with aio.timeout(None) as limit:
+        async with asyncio.timeout(None) as limit:
             on_wait(monkeypatch, full, expire)
             positions.append(await full.asend("t", "x", timeout=None))
         assert limit.expired()
@@ -249,7 +233,6 @@ def test_a_timeout_is_taken_back(
     assert positions == [(0, 1)]
 
 
-@needs_cancelling
 def test_a_task_group_ends_with_the_error_of_its_task(
     full: EventBroker, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -258,7 +241,7 @@ def test_a_task_group_ends_with_the_error_of_its_task(
 
     async def main() -> None:
         with pytest.raises(Exception, match="TaskGroup"):  # noqa: PT012 - it raises at its end
-            async with aio.TaskGroup() as group:
+            async with asyncio.TaskGroup() as group:
                 on_wait(monkeypatch, full, lambda: group.create_task(fail()))
                 positions.append(await full.asend("t", "x", timeout=None))
                 await asyncio.Event().wait()
@@ -324,7 +307,6 @@ def test_a_record_on_its_way_to_a_file(
         assert count_sent(broker) == has_begun
 
 
-@needs_cancelling
 def test_a_cancelled_loop_of_sends_knows_each_record(tmp_path: Path) -> None:
     positions: list[Position] = []
 

@@ -3,8 +3,6 @@
 EVENTBROKER_ROUNDS is how many seconds it takes.
 """
 
-from __future__ import annotations
-
 import asyncio
 import os
 import random

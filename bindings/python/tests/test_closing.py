@@ -1,7 +1,5 @@
 """Closing finishes the work, and never waits for handlers that cannot run."""
 
-from __future__ import annotations
-
 import _thread
 import asyncio
 import signal

@@ -1,7 +1,5 @@
 """Brokers in a cluster, with a real server and replica: ci/test 'Cluster: bindings'."""
 
-from __future__ import annotations
-
 import asyncio
 import copy
 import os
@@ -13,7 +11,7 @@ import time
 from contextlib import ExitStack, suppress
 from functools import partial
 from queue import Queue
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, assert_type
 
 import pytest
 from handlers import HANG, eventually, functions_of
@@ -47,7 +45,6 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
     from pathlib import Path
 
-    from typing_extensions import assert_type
 
 SOON = 0.3
 

@@ -1,7 +1,5 @@
 """The keys of a console end every kind of wait. Other tests check what the wait leaves behind."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

@@ -1,7 +1,5 @@
 """Workers in processes of their own, which are stopped, killed, and judged by their logs."""
 
-from __future__ import annotations
-
 import os
 import random
 import signal

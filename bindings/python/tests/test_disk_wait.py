@@ -3,10 +3,7 @@
 The tests of broker/file show that this wait syncs.
 """
 
-from __future__ import annotations
-
 import asyncio
-import sys
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any
 
@@ -178,7 +175,6 @@ def test_a_wait_that_cannot_begin_fails_its_tasks(
     asyncio.run(main())
 
 
-@pytest.mark.skipif(sys.version_info < (3, 11), reason="needs Task.cancelling")
 def test_a_cancellation_comes_after_the_position(
     broker: EventBroker, monkeypatch: pytest.MonkeyPatch
 ) -> None:

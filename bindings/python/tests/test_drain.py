@@ -1,7 +1,5 @@
 """drain raises if it leaves records, in each of its forms."""
 
-from __future__ import annotations
-
 import asyncio
 import threading
 from typing import TYPE_CHECKING

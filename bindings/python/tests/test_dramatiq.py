@@ -1,7 +1,5 @@
 """What eventbroker.dramatiq adds to dramatiq. dramatiq_suite.py runs dramatiq's own tests."""
 
-from __future__ import annotations
-
 import os
 import threading
 import time
@@ -20,8 +18,7 @@ from marks import needs_fork, needs_unix
 
 from eventbroker import EventBroker, StorageError
 from eventbroker._native.constants import OFF, SYNC_SENDS
-from eventbroker._values.warning import warn_once
-from eventbroker.dramatiq import Broker
+from eventbroker.dramatiq import Broker, _warn_once
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
@@ -67,7 +64,7 @@ def quick_restarts(monkeypatch: pytest.MonkeyPatch) -> None:
 
 @pytest.fixture(autouse=True)
 def no_earlier_warnings() -> None:
-    warn_once.cache_clear()
+    _warn_once.cache_clear()
 
 
 @contextmanager
@@ -136,7 +133,7 @@ def test_keys(app: App) -> None:
 
 
 def test_an_enum_has_the_key_of_its_value(app: App) -> None:
-    class Shop(str, Enum):
+    class Shop(str, Enum):  # noqa: UP042 - unlike in a StrEnum, str() is not the value
         ACME = "acme"
 
     class Floor(int, Enum):

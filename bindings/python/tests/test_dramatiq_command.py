@@ -3,8 +3,6 @@
 Each of EVENTBROKER_ROUNDS has 100 kills of workers. Without it, there are four.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import signal

@@ -3,8 +3,6 @@
 EVENTBROKER_ROUNDS is how often each kind of exit is tried.
 """
 
-from __future__ import annotations
-
 import os
 import re
 from typing import TYPE_CHECKING

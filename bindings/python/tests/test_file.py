@@ -1,7 +1,5 @@
 """What the binding adds to an event broker in a file. The corpus proves what the calls do."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import signal
@@ -11,7 +9,7 @@ import time
 from contextlib import contextmanager, nullcontext, suppress
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, assert_type
 from uuid import uuid4
 
 import pytest
@@ -35,7 +33,6 @@ from eventbroker._native import abi
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
 
-    from typing_extensions import assert_type
 
 SOON = 0.05
 

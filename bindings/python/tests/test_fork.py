@@ -1,7 +1,5 @@
 """A child that is forked after a call raises ForkedError at once. Other children work."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import signal
@@ -65,7 +63,7 @@ def refuse_every_call(made: Any) -> None:
         for kind, method, good in CALLS
         if isinstance(made, kind)
     ]
-    calls += [lambda kind=kind: make(kind) for kind in (EventBroker, MessageBroker, PubSub)]  # type: ignore[misc]
+    calls += [lambda kind=kind: make(kind) for kind in (EventBroker, MessageBroker, PubSub)]
     calls += [lambda: PubSub(dispatcher="pool"), Subscription(0, []).encode]
     calls += [lambda: Assignment.decode(bytes(10)), lambda: range_assign({}, [])]
     for call in calls:
@@ -180,7 +178,7 @@ def test_a_forked_child_exits_normally(run_python: RunPython) -> None:
         "b = EventBroker(1)\n"
         "lanes, pool = PubSub(dispatcher='lanes'), PubSub(dispatcher='pool')\n"
         "if (pid := os.fork()) == 0:\n"
-        "    atexit._clear()  # multiprocessing does so, too, since Python 3.13\n"
+        "    atexit._clear()  # multiprocessing does so, too\n"
         "    try: b.create('t', 1)\n"
         "    except ForkedError: sys.exit(7)\n"
         "_, status = os.waitpid(pid, 0)\n"

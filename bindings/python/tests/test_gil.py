@@ -1,7 +1,5 @@
 """With ctypes, short calls and the steps of workers keep the GIL, but never while they wait."""
 
-from __future__ import annotations
-
 import ctypes
 import signal
 import sys
@@ -265,7 +263,7 @@ def test_a_plain_send_has_the_results_of_any_send(binary: bool) -> None:
                     yield repr(
                         broker.send(topic, payload, key=key, headers=headers, timeout=timeout)
                     )
-                except (TypeError, ValueError, FullError) as error:  # noqa: PERF203
+                except (TypeError, ValueError, FullError) as error:
                     yield repr(error)
             for record in broker.peek("t", "", 0) + broker.peek("t", "", 1):
                 yield record.payload, record.key, record.headers, record.time > 0

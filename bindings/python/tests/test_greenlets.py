@@ -1,7 +1,5 @@
 """Programs in which gevent or eventlet has replaced threads by greenlets."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

@@ -1,7 +1,5 @@
 """The results that can get more fields."""
 
-from __future__ import annotations
-
 import copy
 import pickle
 from struct import pack

@@ -1,7 +1,5 @@
 """Who holds a record in Python: a thread, a task, or the worker of an async handler (SV-14)."""
 
-from __future__ import annotations
-
 import asyncio
 from concurrent.futures import ThreadPoolExecutor
 from queue import SimpleQueue

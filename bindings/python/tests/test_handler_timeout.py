@@ -1,7 +1,5 @@
 """What Python does about overdue handlers: tasks, threads and the exit."""
 
-from __future__ import annotations
-
 import asyncio
 import gc
 import logging

@@ -1,7 +1,5 @@
 """What the package assumes about cabi/eventbroker.h, beyond what cabi/generate copies from it."""
 
-from __future__ import annotations
-
 from ctypes import sizeof
 from typing import Any, get_args
 
@@ -24,9 +22,9 @@ def test_each_exception_has_the_status_with_its_name() -> None:
 
 
 def test_the_types_of_choices_have_all_names() -> None:
-    assert get_args(Order) == constants.ORDER_NAMES[1:]
-    assert get_args(Dispatcher) == constants.DISPATCHER_NAMES
-    assert get_args(Policy) == constants.POLICY_NAMES
+    assert get_args(Order.__value__) == constants.ORDER_NAMES[1:]
+    assert get_args(Dispatcher.__value__) == constants.DISPATCHER_NAMES
+    assert get_args(Policy.__value__) == constants.POLICY_NAMES
 
 
 def test_the_brokers_can_share_code() -> None:

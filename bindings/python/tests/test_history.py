@@ -1,7 +1,5 @@
 """The forms of a history and of a start that only Python has. The cases test the rules."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 from typing import TYPE_CHECKING, Any
 

@@ -1,7 +1,5 @@
 """Ids: what the binding adds to them. The cases test their rules."""
 
-from __future__ import annotations
-
 import asyncio
 import copy
 import pickle

@@ -1,15 +1,10 @@
 """The parts of the package import each other in one direction, and never lazily."""
 
-from __future__ import annotations
-
 import ast
-import sys
 from graphlib import TopologicalSorter
 from importlib.util import resolve_name
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
-
-import pytest
 
 import eventbroker
 
@@ -72,7 +67,6 @@ def test_no_files_import_each_other_in_a_circle() -> None:
     graph.prepare()  # its CycleError lists the circle
 
 
-@pytest.mark.skipif(sys.version_info < (3, 15), reason="needs lazy imports")
 def test_lazy_imports_change_nothing(run_python: Any) -> None:
     program = """if True:
         import sys, threading, eventbroker

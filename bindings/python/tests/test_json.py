@@ -1,7 +1,5 @@
 """The argument json of a send, and the method json of a record."""
 
-from __future__ import annotations
-
 import asyncio
 import copy
 import json

@@ -1,7 +1,5 @@
 """Repeating a call many times does not increase the memory of the process."""
 
-from __future__ import annotations
-
 import contextlib
 from typing import TYPE_CHECKING, Any
 

@@ -1,7 +1,5 @@
 """Tests which library file the package loads and when, and the errors if loading fails."""
 
-from __future__ import annotations
-
 import ctypes
 import os
 import shutil

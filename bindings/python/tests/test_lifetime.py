@@ -1,7 +1,5 @@
 """Closing, forgetting and borrowing brokers, topics and consumers."""
 
-from __future__ import annotations
-
 import copy
 import gc
 import pickle

@@ -1,7 +1,5 @@
 """What a broker logs outside any call: warnings about its file, and about closing."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import threading
@@ -263,7 +261,7 @@ def test_the_exit_loses_no_entry(damaged: Path, run_python: RunPython) -> None:
 def test_a_subinterpreter_ends_with_an_open_file(damaged: Path, run_python: RunPython) -> None:
     done = run_python(f"""{HEAD}
 interpreter = create("legacy")
-run(interpreter, {program_for(damaged)!r} + LAST)
+run(interpreter, {program_for(damaged)!r})
 interpreters.destroy(interpreter)
 """)
     assert (done.stdout, done.returncode) == ("", 0)

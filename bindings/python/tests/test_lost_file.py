@@ -1,7 +1,5 @@
 """A file that is deleted or replaced while it is open: sends fail, and close reports it."""
 
-from __future__ import annotations
-
 import asyncio
 import gc
 import shutil

@@ -1,7 +1,5 @@
 """Consumer.next: types, waiting and threads. The corpus proves the rest with next_at."""
 
-from __future__ import annotations
-
 import itertools
 import math
 import sys

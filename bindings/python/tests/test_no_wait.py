@@ -3,8 +3,6 @@
 A slow disk can refuse any direct call. So a test of a direct call repeats it until it succeeds.
 """
 
-from __future__ import annotations
-
 import asyncio
 import time
 from itertools import groupby

@@ -1,7 +1,5 @@
 """Options and defaults that no case of the corpus can see reach the library."""
 
-from __future__ import annotations
-
 import asyncio
 from pathlib import Path
 from typing import Any

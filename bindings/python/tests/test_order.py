@@ -1,7 +1,5 @@
 """The sends of one event loop keep their order. test_cluster.py also runs IN_EVERY_HOME."""
 
-from __future__ import annotations
-
 import asyncio
 import random
 import threading
@@ -9,7 +7,8 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from functools import partial
 from math import inf
-from typing import TYPE_CHECKING, Any, TypeAlias
+from time import monotonic
+from typing import TYPE_CHECKING, Any
 
 import pytest
 from handlers import HANG, eventually
@@ -28,13 +27,12 @@ from eventbroker._calls.send_queue import send_queues
 from eventbroker._calls.wait import this_thread
 from eventbroker._event.merged_batch import MergedBatch
 from eventbroker._event.send import RecordSending
-from eventbroker._native.system import monotonic
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable, Iterable, Iterator
     from pathlib import Path
 
-Open: TypeAlias = "Callable[..., EventBroker]"  # takes the capacity, and options
+type Open = "Callable[..., EventBroker]"  # takes the capacity, and options
 
 KEYS = 10
 DAY = 86_400

@@ -1,7 +1,5 @@
 """Several signals come at once, and each handler raises. The interrupted call still cleans up."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

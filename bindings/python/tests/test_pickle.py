@@ -1,7 +1,5 @@
 """What a release has pickled still loads. write_pickles.py has written the files in testdata."""
 
-from __future__ import annotations
-
 import pickle
 import pkgutil
 import re

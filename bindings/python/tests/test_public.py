@@ -1,7 +1,5 @@
 """The names that the package offers, and its values."""
 
-from __future__ import annotations
-
 import copy
 import doctest
 import inspect

@@ -3,8 +3,6 @@
 The corpus proves when they are called.
 """
 
-from __future__ import annotations
-
 import contextlib
 import functools
 import gc

@@ -1,7 +1,5 @@
 """A PubSub during Ctrl-C and at the exit of the interpreter: programs neither hang nor crash."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

@@ -1,7 +1,5 @@
 """A PubSub that keeps its state in a file. The tests of Go prove what the file survives."""
 
-from __future__ import annotations
-
 import gc
 import os
 import signal

@@ -1,7 +1,5 @@
 """Lanes and pools: the threads that call handlers (PS-10, PS-11, PS-13)."""
 
-from __future__ import annotations
-
 import contextlib
 import gc
 import sys

@@ -1,7 +1,5 @@
 """No handler begins after unsubscribe has returned, and a group loses no message by it (PS-08)."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import sys
@@ -75,7 +73,7 @@ print(len(late), offsets == [*range(last + 1)])
 
 
 @pytest.mark.skipif(
-    not getattr(sys, "_is_gil_enabled", lambda: True)(),
+    not sys._is_gil_enabled(),
     reason="without the GIL, a handler can begin while unsubscribe is returning",
 )
 @pytest.mark.parametrize("pure", ["0", "1"])

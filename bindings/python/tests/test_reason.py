@@ -1,12 +1,8 @@
 """The cause and the location in the reason for an exception, and the stack in the log."""
 
-from __future__ import annotations
-
 import asyncio
-import builtins
 import json
 import re
-import sys
 import traceback
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any
@@ -119,10 +115,9 @@ def test_a_cycle(broker: EventBroker) -> None:
     assert serve_raising(broker, errors[0]) == "OSError: 0; caused by OSError: 2"
 
 
-@pytest.mark.skipif(sys.version_info < (3, 11), reason="has no groups")
 def test_a_group(broker: EventBroker) -> None:
-    group = vars(builtins)["ExceptionGroup"]
-    reason = serve_raising(broker, group("a", [group("b", [OSError("c")]), OSError("d")]))
+    group = ExceptionGroup("a", [ExceptionGroup("b", [OSError("c")]), OSError("d")])
+    reason = serve_raising(broker, group)
     assert reason == "ExceptionGroup: a (2 sub-exceptions); caused by OSError: c"
 
 

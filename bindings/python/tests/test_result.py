@@ -1,7 +1,5 @@
 """What a handler leaves behind: context variables, unfinished work, and returned failures."""
 
-from __future__ import annotations
-
 import asyncio
 import decimal
 import itertools

@@ -1,7 +1,5 @@
 """A stop ends the wait for room of each send that works for a handler, and of no other send."""
 
-from __future__ import annotations
-
 import asyncio
 import threading
 from concurrent.futures import ThreadPoolExecutor

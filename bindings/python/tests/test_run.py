@@ -1,7 +1,5 @@
 """What run and arun add to the library's rule, which the corpus proves: signals and tasks."""
 
-from __future__ import annotations
-
 import asyncio
 import re
 import signal
@@ -28,10 +26,7 @@ if TYPE_CHECKING:
 def start(run_python: RunPython, call: str) -> tuple[str, str, int]:
     program = f"import signalled; signalled.{call}"
     done = run_python(program, OWN_CONSOLE, PYTHONWARNINGS="error,ignore:This process")  # a fork
-    # For the error of Wine that signalled.py ignores, Python 3.11 prints a line before the hook.
-    heading = "Exception ignored when trying to send to the signal wakeup fd:\n"
-    errors = done.stderr.replace(heading, "") if sys.platform == "win32" else done.stderr
-    errors = re.sub("(?m)^(serving|run waits for a handler): .*\n", "", errors)
+    errors = re.sub("(?m)^(serving|run waits for a handler): .*\n", "", done.stderr)
     return done.stdout, errors, done.returncode
 
 

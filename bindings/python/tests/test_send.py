@@ -1,7 +1,5 @@
 """send: keys, headers and times, and waiting for room."""
 
-from __future__ import annotations
-
 import asyncio
 import copy
 import pickle

@@ -1,7 +1,5 @@
 """send_many: the ways to write a batch, and waiting for room. The cases test its rules."""
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 import threading

@@ -1,7 +1,5 @@
 """What the cases cannot say about serve_batches and aserve_batches."""
 
-from __future__ import annotations
-
 import asyncio
 import inspect
 from typing import TYPE_CHECKING, Any

@@ -1,7 +1,5 @@
 """The short path of publish, poll and the settlements has the results of the general path."""
 
-from __future__ import annotations
-
 from enum import IntEnum
 from itertools import product
 from typing import TYPE_CHECKING, Any
@@ -88,7 +86,7 @@ def test_both_paths_agree(
                 for arguments in product(*values):
                     try:
                         yield method, repr(in_python(broker, method)(broker, *arguments))
-                    except (TypeError, ValueError, FullError) as error:  # noqa: PERF203
+                    except (TypeError, ValueError, FullError) as error:
                         yield method, repr(error)
 
     short = [*call_all()]

@@ -1,7 +1,5 @@
 """The package does not change how a program handles signals, and signals do no harm to it."""
 
-from __future__ import annotations
-
 import signal
 from typing import TYPE_CHECKING
 

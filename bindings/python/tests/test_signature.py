@@ -1,7 +1,5 @@
 """The defaults that help, inspect.signature and editors show."""
 
-from __future__ import annotations
-
 import ast
 import inspect
 import re
@@ -65,9 +63,8 @@ def test_no_shown_0_stands_for_another_number() -> None:
 
 
 def test_editors_find_the_same_defaults_in_overloads() -> None:
-    find_overloads = getattr(typing, "get_overloads", None) or pytest.skip("needs Python 3.11")
     written = [call for call in list_calls(eventbroker) if hasattr(call, "__code__")]
-    pairs = [(call, overload) for call in written for overload in find_overloads(call)]
+    pairs = [(call, overload) for call in written for overload in typing.get_overloads(call)]
     assert pairs
     for call, overload in pairs:
         shown = find_literals(inspect.unwrap(overload))  # it may be a classmethod

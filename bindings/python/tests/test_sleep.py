@@ -1,7 +1,5 @@
 """An idle main thread sleeps outside the library, and still reacts to signals."""
 
-from __future__ import annotations
-
 import _thread
 import ctypes
 import os

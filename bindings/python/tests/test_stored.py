@@ -1,7 +1,5 @@
 """What a file or a cluster keeps beyond a process, as far as the binding carries it."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from typing import TYPE_CHECKING

@@ -1,12 +1,9 @@
 """Several interpreters in one process use the package and share brokers.
 
 "legacy" interpreters share the process's lock and can do everything. In
-"isolated" interpreters Python forbids some things, which differ between its versions.
+"isolated" interpreters Python forbids some things.
 """
 
-from __future__ import annotations
-
-import sys
 from typing import TYPE_CHECKING
 
 import pytest
@@ -17,28 +14,15 @@ if TYPE_CHECKING:
 
     RunPython = Callable[..., subprocess.CompletedProcess[str]]
 
-OWN_LOCK_WITHOUT_CTYPES = sys.version_info[:2] == (3, 12)
-
-# No version of Python has a public interface for all of this.
+# concurrent.interpreters can create only isolated interpreters.
 HEAD = """
 import sys, threading
-if sys.version_info >= (3, 13):
-    import _interpreters as interpreters
-else:
-    import _xxsubinterpreters as interpreters
-
-def create(kind):
-    if sys.version_info >= (3, 13): return interpreters.create(kind)
-    return interpreters.create(isolated=kind == "isolated")
+import _interpreters as interpreters
+from _interpreters import create
 
 def run(interpreter, program):
-    try: failure = interpreters.run_string(interpreter, program)
-    except interpreters.RunFailedError as error: failure = error
-    if failure: print(getattr(failure, "formatted", failure), flush=True)
-
-# Before 3.12, destroy does not run exit functions and refuses an interpreter that has threads.
-# Ending it through Python's C interface does run them.
-LAST = "" if sys.version_info >= (3, 12) else "import atexit; atexit._run_exitfuncs()"
+    if failure := interpreters.run_string(interpreter, program):
+        print(failure.formatted, flush=True)
 
 def at_once(*works):
     threads = [threading.Thread(target=work) for work in works]
@@ -110,7 +94,7 @@ for b in pushed:
     b.subscribe("t", "again", again); b.subscribe("t", "async", handle); b.publish("t", "x")
 import os
 os.write({{write}}, repr([b.handle for b in (e, m, s, *pushed)]).encode())
-''' + LAST)
+''')
     interpreters.destroy(interpreter)
     handles = eval(os.read(read, 1000))
     for kind, handle in zip((EventBroker, MessageBroker, PubSub, PubSub, PubSub), handles):
@@ -122,18 +106,7 @@ print(own.create("t", 1), threading.active_count())
     assert (done.stdout, done.stderr, done.returncode) == ("True 1\n", "", 0)
 
 
-@pytest.mark.parametrize(
-    "kind",
-    [
-        "legacy",
-        pytest.param(
-            "isolated",
-            marks=pytest.mark.skipif(
-                OWN_LOCK_WITHOUT_CTYPES, reason="Python 3.12 has no ctypes in them"
-            ),
-        ),
-    ],
-)
+@pytest.mark.parametrize("kind", ["legacy", "isolated"])
 @pytest.mark.long
 def test_interpreters_share_a_broker_by_its_handle(run_python: RunPython, kind: str) -> None:
     done = run_python(f"""{HEAD}
@@ -182,7 +155,7 @@ loop = asyncio.SelectorEventLoop()
 kept = loop.run_until_complete(main())  # as by a task that has not ended
 loop.close()
 print(kept._thread.is_alive(), flush=True)
-''' + LAST)
+''')
 interpreters.destroy(interpreter)
 """)
     assert (done.stdout, done.stderr, done.returncode) == ("True\n", "", 0)
@@ -207,9 +180,6 @@ interpreters.destroy(interpreter)
 {EVERYTHING}
 """)
     assert (done.stderr, done.returncode) == ("", 0)
-    if OWN_LOCK_WITHOUT_CTYPES:
-        assert "module _ctypes does not support loading in subinterpreters" in done.stdout
-        return
     why, *lines = done.stdout.splitlines()
     assert "thread" in why
     assert lines == ["False 0", why, "fine"]

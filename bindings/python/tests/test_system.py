@@ -1,7 +1,5 @@
 """What the package knows about each system. Tests that only read files run on every system."""
 
-from __future__ import annotations
-
 import os
 import struct
 import sys
@@ -60,7 +58,7 @@ def make_dll(machine: int) -> bytes:
 def test_files_on_windows(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, content: bytes, python: str, message: str
 ) -> None:
-    monkeypatch.setattr(sys, "version", f"3.12.0 [MSC v.1940 64 bit ({python})]")
+    monkeypatch.setattr(sys, "version", f"3.15.0 [MSC v.1940 64 bit ({python})]")
     file = tmp_path / "library"
     file.write_bytes(content)
     danger = WINDOWS.find_danger(str(file))

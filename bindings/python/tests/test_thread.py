@@ -1,7 +1,5 @@
 """Threads, and signals in the middle of a call."""
 
-from __future__ import annotations
-
 import signal
 import threading
 import time

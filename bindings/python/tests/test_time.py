@@ -1,10 +1,8 @@
 """A timedelta is the same as its seconds, and a datetime is the same as its timestamp."""
 
-from __future__ import annotations
-
 import asyncio
 import time
-from datetime import date, datetime, timedelta, timezone, tzinfo
+from datetime import UTC, date, datetime, timedelta, timezone, tzinfo
 from typing import TYPE_CHECKING, Any
 
 import pytest
@@ -24,7 +22,6 @@ from eventbroker._native import abi
 from eventbroker._native.structs import EventSendOptions
 
 if TYPE_CHECKING:
-    import subprocess
     from collections.abc import Callable
     from pathlib import Path
 
@@ -89,9 +86,9 @@ def test_a_history_and_its_starts(broker: EventBroker) -> None:
     for seconds in (1, 2, 3):
         broker.send("t", "x", time=seconds, partition=0)
     broker.create_group("t", "first")
-    broker.create_group("t", "g", start=datetime.fromtimestamp(2, timezone.utc))
+    broker.create_group("t", "g", start=datetime.fromtimestamp(2, UTC))
     assert [group.lag for group in broker.inspect("t").groups] == [3, 2]
-    assert broker.seek_to("t", "g", datetime.fromtimestamp(2.0004, timezone.utc)) == 2
+    assert broker.seek_to("t", "g", datetime.fromtimestamp(2.0004, UTC)) == 2
 
 
 def test_every_wait_ends(broker: EventBroker) -> None:
@@ -148,20 +145,6 @@ def test_an_option_below_a_millisecond_is_refused(broker: EventBroker, name: str
     options: dict[str, Any] = {name: timedelta(microseconds=999)}
     with pytest.raises(ValueError, match=f"^invalid argument: {name}: 0.000999 is "):
         broker.serve_batches("t", "g", id, **options)
-
-
-def test_the_package_does_not_import_datetime(
-    run_python: Callable[..., subprocess.CompletedProcess[str]],
-) -> None:
-    """is_time_type says why."""
-    program = """if True:
-        import sys
-        earlier = {*sys.modules}
-        from eventbroker import ProducerRecord
-        ProducerRecord("x", time=1)
-        print("datetime" in sys.modules.keys() - earlier)
-    """
-    assert run_python(program).stdout == "False\n"
 
 
 class NoOffset(tzinfo):

@@ -1,7 +1,5 @@
 """Timeouts that no case of the corpus can see keep their length. No test here waits for them."""
 
-from __future__ import annotations
-
 import asyncio
 from datetime import timedelta
 from typing import Any

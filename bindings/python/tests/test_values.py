@@ -1,7 +1,5 @@
 """Values of the calls and forms of arguments that the adapter of the kit does not use."""
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

@@ -1,7 +1,5 @@
 """Programs that end in the ways of real workers: by a stop, an exit or a crash."""
 
-from __future__ import annotations
-
 import os
 import signal
 import subprocess

@@ -1,14 +1,15 @@
 """How the entries of a worker reach the module logging."""
 
 import logging
-import sys
-from collections.abc import Callable
-from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import pytest
 
 from eventbroker import EventBroker
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+    from pathlib import Path
 
 PROGRAM = """
 import logging, logging.config, os, threading
@@ -82,23 +83,27 @@ def fail_with_a_context(text: str) -> None:
 
 
 def fail_with_a_note(text: str) -> None:
-    error: Any = RuntimeError("no stock")
+    error = RuntimeError("no stock")
     error.add_note(text)
     raise error
 
 
 def fail_in_a_group(text: str) -> None:
-    group = vars(sys.modules["builtins"])["ExceptionGroup"]
-    raise group("outer", [KeyError(1), group("inner", [ValueError(text)])])
+    raise ExceptionGroup("outer", [KeyError(1), ExceptionGroup("inner", [ValueError(text)])])
 
 
 def fail_to_parse(text: str) -> None:
     raise SyntaxError("no stock", ("order", 1, 1, text))
 
 
-FAILURES = [fail_plainly, fail_with_a_cause, fail_with_a_context, fail_to_parse]
-if sys.version_info >= (3, 11):
-    FAILURES += [fail_with_a_note, fail_in_a_group]
+FAILURES = [
+    fail_plainly,
+    fail_with_a_cause,
+    fail_with_a_context,
+    fail_to_parse,
+    fail_with_a_note,
+    fail_in_a_group,
+]
 
 
 @pytest.mark.parametrize("fail", FAILURES)

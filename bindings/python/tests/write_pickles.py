@@ -5,8 +5,6 @@ Run it with that release's package in PYTHONPATH:
     python3 tests/write_pickles.py tests/testdata/COMMIT.pickle
 """
 
-from __future__ import annotations
-
 import dataclasses
 import inspect
 import pickle

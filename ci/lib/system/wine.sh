@@ -1,7 +1,9 @@
 # Windows from Linux: MinGW builds the kit, and Wine runs it; sourced by linux.sh.
 # shellcheck shell=bash disable=SC2034,SC2154
 
-wine_python_package=python=3.11.16 # from 3.12 on, pip hangs under Wine 8, which lacks a part of WMI
+# These are older than the project requires, because conda-forge offers us no later ones for Windows.
+# WINE_PYTHON and WINE_JDK select others.
+wine_python_package=python=3.14.7
 wine_jdk_package=openjdk=24.0.2
 wine_python=${WINE_PYTHON:-$build/tools/windows-${wine_python_package/=/-}}
 wine_jdk=${WINE_JDK:-$build/tools/windows-${wine_jdk_package/=/-}/Library/lib/jvm}

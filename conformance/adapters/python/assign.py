@@ -1,11 +1,13 @@
 """The system assign, which has functions and no broker."""
 
-from collections.abc import Callable
 from contextlib import AbstractAsyncContextManager, nullcontext
 from dataclasses import asdict
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from eventbroker.assign import Assignment, Member, Subscription, TopicPartitions, range_assign
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
 
 DEFAULTS: dict[str, Any] = {
     "user_data": None,

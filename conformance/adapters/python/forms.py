@@ -11,15 +11,14 @@ import threading
 import time
 from collections.abc import Callable, Coroutine
 from concurrent.futures import Future
-from typing import Any, TypeVar
+from typing import Any
 
-T = TypeVar("T")
 AsyncFunction = Callable[..., Coroutine[Any, Any, Any]]
 
 ASYNC = "--async" in sys.argv
 
 
-def finish(coroutine: Coroutine[Any, Any, T]) -> T:
+def finish[T](coroutine: Coroutine[Any, Any, T]) -> T:
     """Run a coroutine that never suspends, and return its result."""
     try:
         coroutine.send(None)
@@ -86,7 +85,7 @@ class Blocking:
     async def __aexit__(self, *error: object) -> Any:
         return self._target.__exit__(*error)
 
-    def __aiter__(self) -> "Blocking":
+    def __aiter__(self) -> Blocking:
         return Blocking(iter(self._target))
 
     async def __anext__(self) -> Any:

@@ -11,12 +11,14 @@ import threading
 import time
 import traceback
 import warnings
-from collections.abc import Callable
-from typing import Any, NoReturn
+from typing import TYPE_CHECKING, Any, NoReturn
 
 from forms import sleep
 
 from eventbroker._calls.broker_log import flush
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
 
 WAIT_TIMEOUT = 8  # seconds after which a wait of the adapter gives up
 IN_VAIN = "the adapter has waited in vain"

@@ -7,7 +7,7 @@ import time
 from collections import defaultdict
 from concurrent.futures import Future
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Self
 
 import forms
 import log
@@ -48,7 +48,7 @@ class Case:
         self.gates = Gates()
         self.ending = False
 
-    async def __aenter__(self) -> "Case":  # noqa: PYI034 - Python 3.10 has no Self
+    async def __aenter__(self) -> Self:
         return self
 
     async def __aexit__(self, *_: object) -> None:

@@ -4,11 +4,11 @@ Each spelling takes its own path in the binding, so the value chooses one: an in
 a timedelta or a datetime for a value that ends with 250, and otherwise a float.
 """
 
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 from typing import Any
 
 NO_LIMIT = 3_600_000  # no case can wait for an hour
-_EPOCH = datetime(1970, 1, 1, tzinfo=timezone.utc)
+_EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 _QUARTERS = range(250, 10**14, 1000)  # not beyond what a datetime can hold
 
 

@@ -529,7 +529,7 @@ bindings/python/src/eventbroker/_pubsub/pubsub.py:
   - {what: subscriber drops group, at: 'group=«group»', to: None, test: tests/test_options.py::test_subscriber}
   - {what: subscriber drops filter, at: 'filter=«filter»', to: None, test: tests/test_options.py::test_subscriber}
   - {what: subscriber drops policy, at: 'policy=«policy»', to: '"drop"', test: tests/test_options.py::test_subscriber}
-  - {what: subscriber has policy block by default, after: 'def subscriber(', at: 'Policy = «"drop"»', to: '"block"', test: tests/test_options.py::test_subscriber}
+  - {what: subscriber has policy block by default, after: 'def subscriber[H: Handler[Any]](', at: 'Policy = «"drop"»', to: '"block"', test: tests/test_options.py::test_subscriber}
   - {what: pubsub publish cuts payload, at: '= (handle, t, len(t), data, «len(data)») status = self._try_publish', to: 'len(data.partition(b"\0")[0])'}
   - {what: pubsub publish waits too short, at: 'arguments, «self._block_timeout»,', to: «» / 1000}
   - {what: async pubsub publish returns 0 always, at: 'if status != TIMED_OUT: return «check(status)»', to: '0 * «»', test: tests/test_values.py::test_async_pubsub}

@@ -7,11 +7,13 @@ import os
 import runpy
 import sys
 import threading
-from collections.abc import Iterator
 from importlib.machinery import ExtensionFileLoader, ModuleSpec
 from pathlib import Path
 from types import CodeType, FrameType
-from typing import Any
+from typing import TYPE_CHECKING, Any
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
 
 PACKAGE = Path("bindings/python/src/eventbroker")
 ran: set[tuple[str, int]] = set()  # file and line

@@ -23,7 +23,6 @@ python:
   test_threads_share_neither_decimals_nor_the_async_library: ["worker.py _belongs_to_thread:"]
   test_the_error_says_which_record_is_not_json: ["json_payload.py _describe:"]
   test_every_argument_may_be_named: [return call_python(]
-  test_results_have_the_hash_of_their_fields: [convert_tuple, "buffer.c make_tuple:"]
   test_any_callable_is_a_handler: ["subscriber.py _count_required:", "subscriber.py conclude:", is_async_def]
   test_a_returned_failure_fails_the_attempt: [_calls/result.py, _calls/outcome.py]
   test_close_does_not_wait_for_a_loop_that_cannot_run: [_service/closing.py]

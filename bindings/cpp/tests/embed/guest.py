@@ -1,7 +1,5 @@
 """The Python part of the example."""
 
-from __future__ import annotations
-
 from eventbroker import EventBroker
 
 mine = EventBroker(8)  # open until the interpreter ends

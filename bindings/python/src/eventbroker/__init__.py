@@ -93,11 +93,10 @@ Free-threaded Python:
 Subinterpreters:
     If they share the GIL, they can use everything. When one ends, its brokers are closed. Close a
     PubSub with lanes or a pool before that, because the process crashes if a handler still runs one
-    second later. Python 3.10 and 3.11 cannot end a subinterpreter that has threads. Warnings of a
-    file or a cluster, and of calls such as create, go to the main interpreter's logger, or to
-    standard error.
+    second later. Warnings of a file or a cluster, and of calls such as create, go to the main
+    interpreter's logger, or to standard error.
 
-    With their own GIL, they use ctypes and need Python 3.13. Lanes and pools raise RuntimeError.
+    With their own GIL, they use ctypes. Lanes and pools raise RuntimeError.
 """
 
 import sys as _sys
@@ -193,6 +192,7 @@ def _finish_imports() -> None:
     They check the library, and register hooks for the exit and for forks. Also, their first use
     may come at the exit or in a signal handler, where an import can fail.
     """
+    # Only the tests under Wine use a Python without this function; see ci/lib/system/wine.sh.
     if not hasattr(_sys, "get_lazy_imports") or _sys.get_lazy_imports() != "all":
         return
     done = {f"{__name__}.dramatiq"}  # one of its imports may be the caller

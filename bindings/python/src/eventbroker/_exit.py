@@ -2,7 +2,6 @@
 
 import atexit
 import os
-import sys
 import threading
 import time
 from itertools import chain
@@ -64,23 +63,6 @@ class _LastExit:
             _close_all()
 
 
-def _close_in_child() -> None:
-    """Close all brokers in a forked child of multiprocessing, which ends with os._exit."""
-    import multiprocessing  # noqa: PLC0415 - only its users come here
-
-    is_spawned = multiprocessing.get_start_method(allow_none=True) == "spawn"
-    if multiprocessing.parent_process() and not is_spawned:
-        threading._shutdown()  # type: ignore[attr-defined]  # waits for threads, as an exit does
-        _close_all()
-
-
-def _register_in_child(process: int) -> None:
-    from multiprocessing.util import Finalize  # noqa: PLC0415 - as above
-
-    if os.getpid() == process:
-        Finalize(None, _close_in_child, exitpriority=-sys.maxsize)
-
-
 _once = [True]  # pop is atomic
 
 
@@ -91,14 +73,6 @@ def _register() -> None:
     except IndexError:
         return
     atexit.register(id, _LastExit())
-    # Since Python 3.13, the children of multiprocessing run their exit functions.
-    if sys.version_info < (3, 13) and "multiprocessing.util" in sys.modules:
-        from multiprocessing.util import register_after_fork  # noqa: PLC0415 - as above
-
-        process = os.getpid()
-        _register_in_child(process)
-        # A child of the fork server drops its finalizers after it has imported the main module.
-        register_after_fork(_register, lambda _: _register_in_child(process))
 
 
 when_loaded(_register)

@@ -8,12 +8,12 @@ import traceback
 import uuid
 from contextlib import suppress
 from contextvars import ContextVar
-from functools import partial
+from functools import cache, partial
 from inspect import signature
 from math import ceil
 from pathlib import Path
 from queue import Empty, SimpleQueue
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 import dramatiq
 from dramatiq.common import current_millis
@@ -31,7 +31,8 @@ from eventbroker import (
 )
 from eventbroker._calls.reason import make_reason
 from eventbroker._calls.worker import exiting
-from eventbroker._values.warning import warn_once
+from eventbroker._native import log
+from eventbroker._native.constants import LOG_WARNING
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Iterator
@@ -39,7 +40,6 @@ if TYPE_CHECKING:
 
 __all__ = ["Broker"]
 
-_T = TypeVar("_T")
 
 _GROUP = "dramatiq"
 _ROOM_TIMEOUT = 30  # seconds for which a message waits for room in a full queue
@@ -126,7 +126,7 @@ class Broker(dramatiq.Broker):
                 self._send(message, None, seconds)
                 original.backoff = None
             elif seconds > _MAX_BACKOFF:
-                warn_once(f"a retry of {message.actor_name} with a key waits at most a day")
+                _warn_once(f"a retry of {message.actor_name} with a key waits at most a day")
         else:
             try:
                 self._send(message, self._get_key(message), seconds)
@@ -210,7 +210,7 @@ class Broker(dramatiq.Broker):
         if self._file and self._file != (here := _find_file(self._address)):
             if here and here.exists():  # versions up to 0.3.0 have kept their messages there
                 self._file = self._file if self._file.exists() else here
-                warn_once(f"the current folder has changed since Broker(); using {self._file}")
+                _warn_once(f"the current folder has changed since Broker(); using {self._file}")
             self._address = self._file
         try:
             client = EventBroker.at(self._address, binary=True, **self._options)
@@ -222,7 +222,7 @@ class Broker(dramatiq.Broker):
         self._address = self._file or self._address  # not earlier: at finds typos in the original
         return client
 
-    def _call(self, work: Callable[[EventBroker[bytes]], _T]) -> _T:
+    def _call[T](self, work: Callable[[EventBroker[bytes]], T]) -> T:
         """Return work(client). If the connection has ended, try once more with a new one."""
         client = self.client
         try:
@@ -264,7 +264,7 @@ class Broker(dramatiq.Broker):
             kind = type(key).__name__
             raise TypeError(f"key of {message.actor_name}: must be str, int or UUID, not {kind}")
         if key == "":
-            warn_once(f"a key of {message.actor_name} is empty, so such messages keep no order")
+            _warn_once(f"a key of {message.actor_name} is empty, so such messages keep no order")
         # The actor gets the value of an enum, but str would return its name.
         if isinstance(key, str):
             return str.encode(key)
@@ -406,3 +406,9 @@ class _Consumer(dramatiq.Consumer):
         with suppress(Empty):
             while True:
                 self._taken.get_nowait().give_back()
+
+
+@cache
+def _warn_once(text: str) -> None:
+    """Log each text once. warnings.warn would raise in a program that runs with -W error."""
+    log.write(LOG_WARNING, text.encode(errors="backslashreplace"))

@@ -5,11 +5,14 @@ import os
 import re
 import shutil
 import subprocess
-from collections.abc import Iterator
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 import pytest
 from playwright.sync_api import Browser, Page, Route, expect, sync_playwright
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
 
 ROOT = Path(__file__).parents[4]
 SCREENSHOTS = ROOT / "build/screenshots"
@@ -38,7 +41,7 @@ class Shop:
         self.link = self.process.stdout.readline().strip()
         self.address, self.token = self.link.split("#token=")
 
-    def do(self, *commands: str) -> "Shop":
+    def do(self, *commands: str) -> Shop:
         """Returns when the commands are done."""
         for command in commands:
             print(command, file=self.process.stdin, flush=True)

@@ -7,8 +7,6 @@ The only role is slow.
 
 # ruff: noqa: PLC0415, T201
 
-from __future__ import annotations
-
 import asyncio
 import sys
 import time

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from contextvars import copy_context
 from functools import partial, wraps
-from typing import TYPE_CHECKING, Any, Concatenate, ParamSpec, Protocol, TypeVar
+from time import monotonic
+from typing import TYPE_CHECKING, Any, Concatenate, Protocol
 
 from eventbroker._native.error import TimedOutError
-from eventbroker._native.system import monotonic
 
 from .background_call import arun
 from .poller import Poller
@@ -23,26 +23,22 @@ class _Target(Protocol):
     def _may_wait(self) -> bool: ...
 
 
-_Self = TypeVar("_Self", bound=_Target)
-_T = TypeVar("_T")
-_P = ParamSpec("_P")
-
 _MARKS = ("Low-level", "For operators")  # begin the docstrings of methods that few programs need
 
 
-def awaitable(
-    method: Callable[Concatenate[_Self, _P], _T],
+def awaitable[S: _Target, **P, T](
+    method: Callable[Concatenate[S, P], T],
     make_call: Callable[[Any, partial[Any]], Awaitable[Any]] | None = None,
-) -> Callable[Concatenate[_Self, _P], Coroutine[Any, Any, _T]]:
+) -> Callable[Concatenate[S, P], Coroutine[Any, Any, T]]:
     """Return the form for asyncio of a method that takes no records.
 
     make_call replaces acall.
     """
     name = method.__name__
-    run: Callable[[Any, partial[Any]], Awaitable[_T]] = make_call or acall
+    run: Callable[[Any, partial[Any]], Awaitable[T]] = make_call or acall
 
     @wraps(method)
-    async def call(self: _Self, /, *arguments: _P.args, **options: _P.kwargs) -> _T:
+    async def call(self: S, /, *arguments: P.args, **options: P.kwargs) -> T:
         return await run(self, partial(getattr(self, name), *arguments, **options))
 
     call.__name__ = f"a{name}"
@@ -53,9 +49,9 @@ def awaitable(
     return call
 
 
-async def acall(
-    target: _Target, work: Callable[[], _T], undo: Callable[[_T], object] | None = None
-) -> _T:
+async def acall[T](
+    target: _Target, work: Callable[[], T], undo: Callable[[T], object] | None = None
+) -> T:
     """Return work(). If the task is cancelled, undo gives back the records that it has taken."""
     if target._may_wait():
         return await acall_in_executor(target, work, undo)
@@ -63,15 +59,17 @@ async def acall(
     return work()
 
 
-async def acall_in_executor(
-    _: _Target, work: Callable[[], _T], undo: Callable[[_T], object] | None = None
-) -> _T:
+async def acall_in_executor[T](
+    _: _Target, work: Callable[[], T], undo: Callable[[T], object] | None = None
+) -> T:
     """Do the same as acall for work that waits even if the broker is in memory."""
-    in_context: Callable[[], _T] = partial(copy_context().run, work)
+    in_context: Callable[[], T] = partial(copy_context().run, work)
     return await arun(in_context, undo, Poller.of_running_loop().calls)
 
 
-async def wait_in_slices(wait: Callable[[float], _T], timeout: Duration | None, longest: int) -> _T:
+async def wait_in_slices[T](
+    wait: Callable[[float], T], timeout: Duration | None, longest: int
+) -> T:
     """Return wait(timeout), which may raise TimedOutError.
 
     An executor thread waits at most longest ms at a time, so it ends soon after a cancellation.

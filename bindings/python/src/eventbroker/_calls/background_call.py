@@ -16,7 +16,7 @@ import threading
 from contextlib import suppress
 from functools import partial
 from queue import Empty, SimpleQueue
-from typing import TYPE_CHECKING, Any, Generic, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from eventbroker._native.constants import CONNECTED, FILE
 from eventbroker._native.ffi import error_of
@@ -31,7 +31,6 @@ from .wait import SLICE
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-_T = TypeVar("_T")
 
 _GRACE = 1.0  # s: how long cleaning up waits for a cluster
 _MAX_IDLE = 64  # executor threads
@@ -40,14 +39,14 @@ _idle: list[SimpleQueue[BackgroundCall[Any]]] = []  # their inboxes; pop and app
 system.after_fork(_idle.clear)
 
 
-class BackgroundCall(Generic[_T]):
+class BackgroundCall[T]:
     """A function that runs on an executor thread.
 
     concurrent.futures does not fit: the interpreter's exit waits for its threads, and Ctrl-C can
     leave its locks locked.
     """
 
-    def __init__(self, work: Callable[[], _T], on_done: Callable[[], None] | None = None) -> None:
+    def __init__(self, work: Callable[[], T], on_done: Callable[[], None] | None = None) -> None:
         """Store the work; start runs it."""
         self._work = work
         self._on_done = on_done
@@ -55,7 +54,7 @@ class BackgroundCall(Generic[_T]):
         self._wake: SimpleQueue[None] = SimpleQueue()
         self.done = False
 
-    def start(self) -> BackgroundCall[_T]:
+    def start(self) -> BackgroundCall[T]:
         """Give the work to an executor thread. If no thread can run, do it now."""
         if inbox := _find_executor():
             inbox.put(self)
@@ -82,7 +81,7 @@ class BackgroundCall(Generic[_T]):
         with suppress(Empty):
             self._wake.get(timeout=_GRACE)
 
-    def result(self) -> _T:
+    def result(self) -> T:
         """Wait for the result, or raise the exception of the work. Call it only once."""
         while not self.done:
             with suppress(Empty):  # in slices, because another thread may receive the signal
@@ -91,7 +90,7 @@ class BackgroundCall(Generic[_T]):
             raise self._errors.pop()  # if it stayed, its traceback would form a cycle
         return self._result
 
-    def abandon(self, undo: Callable[[_T], object] | None) -> None:
+    def abandon(self, undo: Callable[[T], object] | None) -> None:
         """Let an executor thread call undo with the result, unless the work fails."""
         if undo and (not self.done or hasattr(self, "_result")):
             BackgroundCall(lambda: undo(self.result())).start()
@@ -132,7 +131,7 @@ def needs_executor(handle: int = CONNECTED) -> bool:
     return threading.get_ident() == threading.main_thread().ident and not _thread.is_in_call
 
 
-def run(work: Callable[[], _T], undo: Callable[[_T], object] | None = None) -> _T:
+def run[T](work: Callable[[], T], undo: Callable[[T], object] | None = None) -> T:
     """Return work(), which calls a cluster. Ctrl-C ends the wait."""
     if not needs_executor():
         return work()
@@ -144,13 +143,13 @@ def run(work: Callable[[], _T], undo: Callable[[_T], object] | None = None) -> _
         raise
 
 
-async def arun(
-    work: Callable[[], _T],
-    undo: Callable[[_T], object] | None = None,
+async def arun[T](
+    work: Callable[[], T],
+    undo: Callable[[T], object] | None = None,
     limit: asyncio.Semaphore | None = None,
     on_cancel: Callable[[], object] | None = None,
     is_acquired: bool = False,
-) -> _T:
+) -> T:
     """Do the same as run for asyncio. The work holds the semaphore, also after a cancellation."""
     loop = asyncio.get_running_loop()
     done = create_future(on_cancel)

@@ -10,7 +10,7 @@ from ctypes import addressof, c_char
 from functools import partial
 from itertools import accumulate
 from struct import Struct, unpack_from
-from typing import TYPE_CHECKING, Any, TypeAlias, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from eventbroker._native.abi import needed
 from eventbroker._native.constants import (
@@ -37,9 +37,8 @@ from .background_call import needs_executor, run
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Sequence
 
-_T = TypeVar("_T")
-Buffer: TypeAlias = Any  # an array of c_char; its type does not say that slices are bytes
-_Place: TypeAlias = tuple[int, int]  # the address and the size of a buffer
+type Buffer = Any  # an array of c_char; its type does not say that slices are bytes
+type _Place = tuple[int, int]  # the address and the size of a buffer
 
 _HEAD_SIZE = EVENT_RECORD_LAYOUT.size
 _SIZE = EVENT_MAX_RECORDS * (_HEAD_SIZE + EVENT_DEFAULT_PAYLOAD)
@@ -61,15 +60,15 @@ def make_buffer(size: int) -> Buffer:
     return (c_char * size).from_buffer(system.map_memory(size))
 
 
-def call_with_buffer(
+def call_with_buffer[T](
     call: Callable[..., int],
     arguments: tuple[object, ...],
-    read: Callable[..., _T],
+    read: Callable[..., T],
     *options: object,
-) -> _T:
+) -> T:
     """Make a call that also takes a buffer, and return read(buffer, its result, *options)."""
     if type(handle := arguments[0]) is int and handle >= CONNECTED and needs_executor(handle):
-        again: Callable[[], _T] = partial(call_with_buffer, call, arguments, read, *options)
+        again: Callable[[], T] = partial(call_with_buffer, call, arguments, read, *options)
         return run(again)
     try:
         free = _free_buffers.pop()

@@ -7,17 +7,17 @@ just after the call. asyncio.timeout takes its cancellation back if its block en
 from __future__ import annotations
 
 from functools import cache
-from typing import TYPE_CHECKING, Any, TypeAlias
+from typing import TYPE_CHECKING, Any
 
 from eventbroker._native.lazy import asyncio
 
-from .wait import is_in_package, this_thread
+from .wait import this_thread
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
 # A task, its cancelling() at its first request, and the cancelled tasks that await it.
-_Cancelled: TypeAlias = "tuple[Any, int, list[_Cancelled]]"
+type _Cancelled = tuple[Any, int, list[_Cancelled]]
 
 _BY_ANYIO = ("Cancelled via cancel scope ", "Cancelled by cancel scope ")  # as anyio itself tests
 
@@ -97,7 +97,6 @@ class Cancellation:
         self._requests = 0
         self._counts: dict[Any, int] = {}  # task => its cancelling() at its first request
         self._cancelled: list[_Cancelled] = []  # this task, as of the last request
-        self._is_awaited = False  # by another task, at a request
 
     def on_cancel(self) -> None:
         """Record a request while it is made, and the tasks that have passed it on to this task.
@@ -106,7 +105,6 @@ class Cancellation:
         cancelled if that task ended with the result of the call.
         """
         self._requests += 1
-        self._is_awaited = bool(_find_awaiting_tasks(self._task))
         self._cancelled = self._find_cancelled([self._task])
 
     def _find_cancelled(self, tasks: list[Any]) -> list[_Cancelled]:
@@ -117,24 +115,16 @@ class Cancellation:
                 self._find_cancelled(_find_awaiting_tasks(task)),
             )
             for task in tasks
-            if hasattr(task, "cancelling") and task.cancelling()
+            if task.cancelling()
         ]
 
-    def postpone(self, error: asyncio.CancelledError) -> bool:
-        """Arrange for the error to come at the next await. Return False if it must be raised now.
-
-        Python 3.10 cannot tell whether a cancellation was taken back. So there, the call must be
-        the whole task, as in asyncio.wait_for, and no task may have passed on its cancellation.
-        """
+    def postpone(self, error: asyncio.CancelledError) -> None:
+        """Arrange for the error to come at the next await."""
         this_thread.budget.spend()  # so that the next call yields before it has an effect
         if str(error).startswith(_BY_ANYIO) and self._requests <= 1:
-            return True  # anyio cancels each further wait itself, and respects its shields
-        if not hasattr(self._task, "cancelling"):
-            frame = self._task and getattr(self._task.get_coro(), "cr_frame", None)
-            return frame is not None and is_in_package(frame) and not self._is_awaited
+            return  # anyio cancels each further wait itself, and respects its shields
         cancelled = self._cancelled or [(self._task, self._task.cancelling(), [])]
         self._task.get_loop().call_soon(_cancel_again, cancelled, error.args[:1])
-        return True
 
 
 def _find_awaiting_tasks(task: Any) -> list[Any]:

@@ -11,7 +11,7 @@ import threading
 from contextvars import ContextVar
 from functools import partial
 from queue import Empty, SimpleQueue
-from typing import TYPE_CHECKING, Any, TypeAlias, TypeVar
+from typing import TYPE_CHECKING, Any
 from weakref import ref
 
 from eventbroker._native.error import report
@@ -24,9 +24,8 @@ from .thread import Thread
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable
 
-_T = TypeVar("_T")
-Admit: TypeAlias = "Callable[[asyncio.Task[Any]], bool]"
-Follow: TypeAlias = "Callable[[], Awaitable[Any] | None]"
+type Admit = Callable[[asyncio.Task[Any]], bool]
+type Follow = Callable[[], Awaitable[Any] | None]
 
 inside: ContextVar[bool] = ContextVar("inside", default=False)
 """Whether the caller is a coroutine that run is running, or was started by one."""
@@ -108,7 +107,7 @@ def end(timeout: float) -> None:
         _thread.join(timeout)
 
 
-def run(awaitable: Awaitable[_T], admit: Admit | None = None, follow: Follow | None = None) -> _T:
+def run[T](awaitable: Awaitable[T], admit: Admit | None = None, follow: Follow | None = None) -> T:
     """Run what a handler has returned, and return its result or raise its exception.
 
     An exception in the waiting thread, such as Ctrl-C, cancels the coroutine. admit gets its
@@ -191,9 +190,9 @@ def _discard(awaitable: Awaitable[object]) -> None:
         awaitable.close()
 
 
-async def _protect(
-    awaitable: Awaitable[_T], admit: Admit | None, call: _Call
-) -> tuple[_T | None, BaseException | None]:
+async def _protect[T](
+    awaitable: Awaitable[T], admit: Admit | None, call: _Call
+) -> tuple[T | None, BaseException | None]:
     """Return the result and no exception, or an exception that would end the event loop."""
     if admit and (task := asyncio.current_task()) and not admit(task):
         if asyncio.isfuture(awaitable):  # it has begun elsewhere

@@ -72,8 +72,9 @@ class DiskWait:
                 if not self._is_over:
                     with shield_after(asyncio.CancelledError):
                         await await_briefly(self._add_task())
-                if not self._is_over or self._error or not cancellation.postpone(error):
+                if not self._is_over or self._error:
                     raise
+                cancellation.postpone(error)
         if self._error:
             raise copy(self._error)
 

@@ -12,7 +12,7 @@ from collections.abc import AsyncGenerator, Awaitable, Callable, Generator
 from contextlib import suppress
 from functools import lru_cache
 from types import CoroutineType, GeneratorType, NoneType
-from typing import Any, Literal, TypeAlias
+from typing import Any, Literal
 
 from eventbroker._native.greenlets import find_greenlet_package
 from eventbroker._native.lazy import asyncio, inspect
@@ -20,7 +20,7 @@ from eventbroker._values.position import Position
 
 from . import coroutines
 
-_Kind: TypeAlias = Literal[
+type _Kind = Literal[
     "data", "status", "error", "class", "lazy", "collection", "awaitable", "task", "future", "job"
 ]
 
@@ -204,7 +204,7 @@ def _find_kind(kind: type) -> _Kind:
     lazy = (
         *(Generator, AsyncGenerator, map, filter, zip, enumerate),
         *_find_classes("multiprocessing.pool", "IMapIterator"),
-        *_find_classes("asyncio.tasks", "_AsCompletedIterator"),  # since Python 3.13
+        *_find_classes("asyncio.tasks", "_AsCompletedIterator"),
     )
     meanings: dict[_Kind, tuple[type, ...]] = {
         "error": (BaseException,),
@@ -272,24 +272,7 @@ async def _await(work: Awaitable[object]) -> object:
 
 def _watch(work: Any) -> Awaitable[object]:
     """Return an awaitable that ends with the work. Cancelling it cancels the work, if possible."""
-    kind = _classify(type(work))
-    if kind != "future":
-        return _poll(work) if kind == "job" else work
-    # Not asyncio.wrap_future: before Python 3.12, it hangs if the work raises StopIteration.
-    loop = asyncio.get_running_loop()
-    ended = loop.create_future()
-
-    def end() -> None:
-        if not ended.cancelled():
-            ended.set_result(None)
-
-    def wake(_: object) -> None:
-        with suppress(RuntimeError):  # the loop is closed
-            loop.call_soon_threadsafe(end)
-
-    ended.add_done_callback(lambda _: work.cancel())  # no effect after its start
-    work.add_done_callback(wake)
-    return ended
+    return _poll(work) if _classify(type(work)) == "job" else asyncio.wrap_future(work)
 
 
 async def _poll(job: Any) -> None:

@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-import builtins
 from ctypes import c_char
-from typing import Any
 
 from eventbroker._native import abi
 from eventbroker._native.constants import EVENT_MAX_REASON
@@ -13,7 +11,6 @@ from eventbroker._native.stack import find_location
 from .result import describe_error
 
 _Buffer = c_char * EVENT_MAX_REASON
-_GROUP: Any = getattr(builtins, "BaseExceptionGroup", ())  # since Python 3.11
 
 
 def make_reason(error: BaseException, text: bytes) -> bytes:
@@ -36,10 +33,10 @@ def make_reason(error: BaseException, text: bytes) -> bytes:
 def _list_chain(error: BaseException) -> list[BaseException]:
     """Return the exception and its causes. The cause of a group is its first member."""
     chain: dict[int, BaseException] = {}  # by id, because an exception may define equality
-    link: Any = error
+    link: BaseException | None = error
     while link is not None and id(link) not in chain:
         chain[id(link)] = link
-        if isinstance(link, _GROUP):
+        if isinstance(link, BaseExceptionGroup):
             link = link.exceptions[0]
         elif link.__cause__ is not None or link.__suppress_context__:
             link = link.__cause__

@@ -7,12 +7,12 @@ converted arguments: the result of ShortCall.prepare, then bytes, and word(n) fo
 from __future__ import annotations
 
 from ctypes import addressof, c_char
-from typing import TYPE_CHECKING, Any, TypeAlias, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from eventbroker._native import abi
 from eventbroker._native.constants import CONNECTED, MAX_KAFKA_NAME
 from eventbroker._native.ffi import pointer, take_words, word
-from eventbroker._native.no_wait import LARGE_COPY, run_signal_handlers
+from eventbroker._native.no_wait import LARGE_COPY
 from eventbroker._values.argument import check_int, encode
 
 from .background_call import call
@@ -21,8 +21,7 @@ from .buffer import Buffer, call_with_buffer
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-_T = TypeVar("_T")
-Arguments: TypeAlias = tuple[Any, ...]
+type Arguments = tuple[Any, ...]
 
 # The arguments of prepare => its result. Names that are too long to be valid stay out.
 _prepared: dict[Arguments, Arguments] = {}
@@ -57,7 +56,7 @@ class ShortCall:
         if is_plain and (arguments := _prepared.get(key)):
             return arguments
         arguments = (word(handle),)
-        for data in map(encode, self._names, (topic, group, member)):
+        for data in map(encode, self._names, (topic, group, member), strict=False):
             arguments += (data, word(len(data)))
         if self._number:
             arguments += (word(check_int(self._number, number)),)
@@ -69,17 +68,15 @@ class ShortCall:
 
     def call(self, handle: int, first: Arguments, rest: Arguments, size: int = 0) -> int:
         """Return the result, or raise the error. size is the length of the payload."""
-        if handle < CONNECTED and size <= LARGE_COPY:
-            run_signal_handlers()
-            if (result := self.with_gil(*first + rest)) >= 0:
-                return result
+        keeps_gil = handle < CONNECTED and size <= LARGE_COPY
+        if keeps_gil and (result := self.with_gil(*first + rest)) >= 0:
+            return result
         return call(self._call_without_gil, handle, first + rest)
 
-    def poll(self, handle: int, first: Arguments, read: Callable[..., _T], binary: bool) -> _T:
+    def poll[T](self, handle: int, first: Arguments, read: Callable[..., T], binary: bool) -> T:
         """Add a buffer to the arguments, and return read(buffer, count, topic, binary)."""
         topic = first[1].decode()  # the caller's may be of a subclass of str
         if handle < CONNECTED:
-            run_signal_handlers()
             try:
                 free = _free_buffers.pop()
             except IndexError:

@@ -17,12 +17,13 @@ import sys
 import threading
 from ctypes import byref, c_uint64
 from functools import partial
-from typing import TYPE_CHECKING, Any, TypeVar
+from time import monotonic
+from typing import TYPE_CHECKING, Any
 
 from eventbroker._native import abi
 from eventbroker._native.constants import EVENT_NO_DESCRIPTOR
 from eventbroker._native.greenlets import find_greenlet_package
-from eventbroker._native.system import monotonic, system
+from eventbroker._native.system import system
 
 from .thread import Thread
 from .wait import SLICE, slices
@@ -30,7 +31,6 @@ from .wait import SLICE, slices
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-_T = TypeVar("_T")
 
 _LONGEST = 3_600_000  # ms: of one sleep
 _LONG_SLICE = 1000  # ms: how late the sleep notices an exception that another thread sets for it
@@ -164,7 +164,7 @@ def _restore_wakeup(writer: int, earlier: int) -> None:
         _attempt(_set_wakeup, current)
 
 
-def _attempt(function: Callable[..., _T], *arguments: Any) -> _T | None:
+def _attempt[T](function: Callable[..., T], *arguments: Any) -> T | None:
     """Return the result of a function in C, or None if the system refuses the call."""
     try:
         return function(*arguments)

@@ -10,11 +10,11 @@ repeats such calls would keep the event loop for itself. The tasks of a thread s
 
 from __future__ import annotations
 
+from time import monotonic
 from typing import TYPE_CHECKING
 from weakref import ref
 
 from eventbroker._native.lazy import asyncio, current_loop
-from eventbroker._native.system import monotonic
 
 if TYPE_CHECKING:
     from asyncio import AbstractEventLoop

@@ -7,13 +7,14 @@ import threading
 import time
 import warnings
 from math import ceil, inf
-from typing import TYPE_CHECKING, TypeVar
+from time import monotonic
+from typing import TYPE_CHECKING
 from weakref import WeakSet
 
 from eventbroker._native.constants import CONNECTED, EVENT_AGAIN, FILE
 from eventbroker._native.greenlets import find_greenlet_package
 from eventbroker._native.lazy import current_loop
-from eventbroker._native.system import monotonic, system
+from eventbroker._native.system import system
 from eventbroker._values.argument import check_timeout
 
 from .time_budget import TimeBudget
@@ -25,7 +26,6 @@ if TYPE_CHECKING:
 
     from eventbroker._values.argument import Duration
 
-_T = TypeVar("_T")
 
 SLICE = 100  # ms: longest wait of a thread that must react to Ctrl-C
 
@@ -91,9 +91,9 @@ def _pause(left: float) -> int:
     return 0
 
 
-def repeat(
-    call: Callable[[int], _T], short: int = SLICE, sleep: Callable[[], object] | None = None
-) -> _T:
+def repeat[T](
+    call: Callable[[int], T], short: int = SLICE, sleep: Callable[[], object] | None = None
+) -> T:
     """Call the library with the time that it may wait, until the result is not EVENT_AGAIN.
 
     Between two calls it calls sleep; see sleep_until_ready.

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 from ctypes import sizeof
-from typing import TYPE_CHECKING, Any, TypeAlias, TypedDict, TypeVar
+from typing import TYPE_CHECKING, Any, TypedDict
 
 from eventbroker._native import structs
 from eventbroker._native.constants import CONNECTED
@@ -22,8 +22,7 @@ if TYPE_CHECKING:
 
     from eventbroker._calls.broker import Broker
 
-OptionalPath: TypeAlias = str | os.PathLike[str] | None
-_Broker = TypeVar("_Broker", bound="Broker[Any]")
+type OptionalPath = str | os.PathLike[str] | None
 
 _AS_STR = "pass the address as a str"
 
@@ -44,7 +43,7 @@ class AtOptions(TypedDict, total=False):
     key: OptionalPath
 
 
-def open_path_like(at: Callable[[], _Broker]) -> _Broker:
+def open_path_like[B: Broker[Any]](at: Callable[[], B]) -> B:
     """Return at() for an address that was given as a PathLike, which never stands for memory.
 
     The library reads its text like every address, so that it refuses the same typos.

@@ -188,7 +188,7 @@ class AdvancedEventBroker(SpecifiedEventBroker[Payload]):
         **numbers: int,
     ) -> list[Any]:
         names = self._encode(topic, group)
-        arguments = (*names, *map(check_int, numbers, numbers.values()))
+        arguments = (*names, *map(check_int, numbers, numbers.values(), strict=True))
         return call_with_buffer(function, arguments, read, names[1].decode(), self._binary)
 
     def discard(self, topic: str, group: str, deliveries: Deliveries) -> int:
@@ -666,8 +666,9 @@ class AdvancedEventBroker(SpecifiedEventBroker[Payload]):
 
     def _children(self) -> WeakValueDictionary[int, Owner]:
         """Return the open Topic and Consumer objects by their handles."""
-        children: WeakValueDictionary[int, Owner]
-        children = self.__dict__.setdefault("_open_children", WeakValueDictionary())
+        children: WeakValueDictionary[int, Owner] = self.__dict__.setdefault(
+            "_open_children", WeakValueDictionary()
+        )
         return children
 
 

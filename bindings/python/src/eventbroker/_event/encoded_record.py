@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from struct import Struct, calcsize
-from typing import TYPE_CHECKING, Any, TypeAlias
+from typing import TYPE_CHECKING, Any
 
 from eventbroker._native.constants import EVENT_MAX_PAYLOAD
 from eventbroker._values.argument import (
@@ -34,9 +34,9 @@ if TYPE_CHECKING:
 
     from eventbroker._values.payload import Payload
 
-Headers: TypeAlias = "Mapping[str, Payload] | Iterable[tuple[str, Payload]] | None"
+type Headers[P: str | bytes = str] = Mapping[str, P] | Iterable[tuple[str, P]] | None
 
-EncodedRecord: TypeAlias = tuple[bytes, bytes | None, int, bytes, bytes, list[bytes] | None]
+type EncodedRecord = tuple[bytes, bytes | None, int, bytes, bytes, list[bytes] | None]
 """The payload; the eb_event_send_options, or None; the length of all texts together; the id; the
 key; and the texts of the headers, followed by their array."""
 

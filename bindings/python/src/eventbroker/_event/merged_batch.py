@@ -13,6 +13,7 @@ from ctypes import byref, c_int64, c_uint64
 from functools import partial
 from math import ceil
 from struct import Struct
+from time import monotonic
 from typing import TYPE_CHECKING, Any
 
 from eventbroker._calls.wait import call_and_wait
@@ -20,7 +21,7 @@ from eventbroker._native import abi
 from eventbroker._native.constants import WOULD_WAIT
 from eventbroker._native.ffi import check
 from eventbroker._native.structs import EVENT_RECEIPT_LAYOUT
-from eventbroker._native.system import monotonic, system
+from eventbroker._native.system import system
 from eventbroker._values.position import Duplicate, Position
 
 if TYPE_CHECKING:

@@ -14,7 +14,7 @@ from __future__ import annotations
 from contextvars import copy_context
 from ctypes import c_int64
 from types import BuiltinMethodType
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from eventbroker._calls.broker import get_connection_timeout
 from eventbroker._calls.pending_call import PendingCall
@@ -31,8 +31,6 @@ if TYPE_CHECKING:
 
     from eventbroker._calls.broker import Broker
     from eventbroker._native.owner import Owner
-
-_Target = TypeVar("_Target", bound="Owner")
 
 
 class OrderedCall(PendingCall):
@@ -100,12 +98,12 @@ class Publish(OrderedCall):
             pending.result = offset
 
 
-def in_order(
-    make_call: Callable[[_Target, partial[Any]], OrderedCall],
-) -> Callable[[_Target, partial[Any]], Awaitable[Any]]:
+def in_order[Target: Owner](
+    make_call: Callable[[Target, partial[Any]], OrderedCall],
+) -> Callable[[Target, partial[Any]], Awaitable[Any]]:
     """Return a replacement for acall that passes the topic's send queue."""
 
-    async def run(target: _Target, work: partial[Any]) -> Any:
+    async def run(target: Target, work: partial[Any]) -> Any:
         await this_thread.budget.before_call()
         if not target._may_wait():
             return work()

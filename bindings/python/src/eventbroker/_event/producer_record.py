@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from operator import is_not
 from types import EllipsisType  # noqa: TC003 - for typing.get_type_hints
-from typing import TYPE_CHECKING, Any, NoReturn, TypeAlias
+from typing import TYPE_CHECKING, Any, Generic, NamedTuple, NoReturn, Self
 
 from eventbroker._values.argument import Duration, Time, unwrap_duration, unwrap_time
 from eventbroker._values.json_payload import NO_PAYLOAD, read_json, write_json
 from eventbroker._values.old_pickles import load_producer_record
-from eventbroker._values.payload import Generic, NamedTuple, Payload
+from eventbroker._values.payload import Payload
 from eventbroker._values.record import format_record
 
 from .encoded_record import Headers  # noqa: TC001 - for typing.get_type_hints
@@ -17,7 +17,6 @@ from .encoded_record import Headers  # noqa: TC001 - for typing.get_type_hints
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
-    from typing_extensions import Self
 
 _DEFAULTS = {"id": None, "delay": None, "not_before": None, "latest": False}
 _NO_OPTIONS: tuple[Any, ...] = (None, None, None, False)
@@ -116,7 +115,7 @@ class ProducerRecord(_Fields[Payload]):
         return super()._asdict() | self._get_options()
 
     def _replace(self, **changes: Any) -> Self:
-        options = tuple(map(changes.pop, _DEFAULTS, self._options))
+        options = tuple(map(changes.pop, _DEFAULTS, self._options, strict=True))
         is_json = "json" in changes or (self._is_json and "payload" not in changes)
         if "json" in changes:
             payload = changes.get("payload", ...)
@@ -124,7 +123,7 @@ class ProducerRecord(_Fields[Payload]):
         changed = super()._replace(**changes)
         if is_json:
             changed.__dict__["_is_json"] = True
-        if any(map(is_not, options, _DEFAULTS.values())):
+        if any(map(is_not, options, _DEFAULTS.values(), strict=True)):
             changed.__dict__["_options"] = options
         return changed
 
@@ -148,4 +147,4 @@ class ProducerRecord(_Fields[Payload]):
         return f"{format_record(self)[:-1]}{options})"
 
 
-ProducerRecords: TypeAlias = "Iterable[Payload | ProducerRecord[Payload]]"
+type ProducerRecords[P: str | bytes = str] = Iterable[P | ProducerRecord[P]]

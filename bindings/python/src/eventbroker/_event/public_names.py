@@ -4,12 +4,9 @@ from __future__ import annotations
 
 import sys
 from types import FunctionType
-from typing import TypeVar
-
-_Class = TypeVar("_Class", bound=type)
 
 
-def with_public_names(kind: _Class) -> _Class:
+def with_public_names[Class: type](kind: Class) -> Class:
     """Decorate a base class of EventBroker, so that its methods are called EventBroker.NAME.
 
     Python shows that name to users: "EventBroker.send() missing 1 required positional argument".

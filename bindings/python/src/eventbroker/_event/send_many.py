@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from ctypes import byref, c_int64
-from typing import TYPE_CHECKING, Any, TypeAlias
+from typing import TYPE_CHECKING, Any
 
 from eventbroker._native import abi
 from eventbroker._native.constants import EVENT_MAX_BATCH, EVENT_MAX_ID
@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from .encoded_record import EncodedRecord
     from .producer_record import ProducerRecords
 
-EncodedBatch: TypeAlias = tuple[bytes, int, int, list[bytes], object]
+type EncodedBatch = tuple[bytes, int, int, list[bytes], object]
 """The array of eb_event_producer_record; its length; the length of all texts together; the ids; and
 whatever keeps alive the memory to which the array points."""
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable  # noqa: TC003 - for typing.get_type_hints
+from collections.abc import Callable, Iterable  # noqa: TC003 - for typing.get_type_hints
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
@@ -160,7 +160,7 @@ class SpecifiedEventBroker(Broker[Payload]):
         handle = self._handle or raise_closed()
         if handle >= CONNECTED and needs_executor(handle):  # only with a file or a cluster
             undo = partial(give_back, partial(self.retry, topic, group, member))
-            poll = self._get_public_class().poll
+            poll: Callable[..., list[BrokerRecord[Payload]]] = self._get_public_class().poll
             return run(partial(poll, self, topic, group, member, max_records), undo)
         first = event_poll.prepare(handle, topic, group, member, max_records)
         return event_poll.poll(handle, first, read_broker_records, self._binary)

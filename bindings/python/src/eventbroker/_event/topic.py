@@ -7,7 +7,8 @@ from contextlib import suppress
 from ctypes import byref, c_uint64
 from functools import partial
 from itertools import starmap
-from typing import TYPE_CHECKING, Any, NoReturn
+from time import monotonic
+from typing import TYPE_CHECKING, Any, Generic, NoReturn, Self
 
 from eventbroker._calls.awaitable import acall, awaitable
 from eventbroker._calls.background_call import arun, call, needs_executor, run
@@ -35,7 +36,6 @@ from eventbroker._native.error import OUTAGE, ClosedError, DamagedError, DiskFul
 from eventbroker._native.ffi import check
 from eventbroker._native.lazy import asyncio
 from eventbroker._native.owner import Owner
-from eventbroker._native.system import monotonic
 from eventbroker._values.argument import (
     Duration,
     Time,
@@ -49,7 +49,7 @@ from eventbroker._values.batch import encode_settlements
 from eventbroker._values.consumer_record import ConsumerRecord, Rebalance, Taken
 from eventbroker._values.json_payload import write_json
 from eventbroker._values.partitions import Partitions, to_partitions
-from eventbroker._values.payload import Generic, Payload
+from eventbroker._values.payload import Payload
 from eventbroker._values.position import Duplicate, Position
 from eventbroker._values.record import BrokerRecord
 
@@ -60,8 +60,6 @@ from .specified import give_back
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable
     from types import EllipsisType
-
-    from typing_extensions import Self
 
     from eventbroker._values.consumer_record import Settlement
 

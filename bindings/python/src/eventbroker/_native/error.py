@@ -14,7 +14,8 @@ class ForkedError(RuntimeError):
     The first call loads the library, which does not survive a fork. So let the parent only import
     the package, and create brokers in the children: with gunicorn in the application's startup or
     in post_fork, with Celery in a task or on worker_process_init, and with multiprocessing in the
-    function that the child runs. If the parent needs a broker, too, use the start method "spawn".
+    function that the child runs. With "forkserver", Linux's default, and with "spawn", the parent
+    may have a broker, too, if it opens that under `if __name__ == "__main__"`.
     """
 
 

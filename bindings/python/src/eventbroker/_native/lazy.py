@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import sys
 from importlib import import_module
-from typing import TYPE_CHECKING, Any, Literal
+from typing import TYPE_CHECKING, Any
 
-__all__ = ["asyncio", "current_loop", "inspect", "is_time_type", "json", "re"]
+__all__ = ["asyncio", "current_loop", "inspect", "json", "re"]
 
 
 class _Module:
@@ -37,12 +37,3 @@ def current_loop() -> asyncio.AbstractEventLoop | None:
     """Return the event loop that is running in this thread, without importing asyncio."""
     find = getattr(sys.modules.get("asyncio"), "_get_running_loop", None)
     return find() if find else None
-
-
-def is_time_type(kind: type, name: Literal["date", "datetime", "timedelta"]) -> bool:
-    """Return whether kind is this class of the module datetime, or a subclass.
-
-    A program that has such a value has imported the module. The package must not, because Python
-    3.13.0 crashes if several isolated interpreters import it at once.
-    """
-    return issubclass(kind, getattr(sys.modules.get("datetime"), name, ()))

@@ -6,8 +6,6 @@ call. Other threads still get their turn after the switch interval, as with any 
 For a broker in memory, the functions of _calls/short_call.py keep the GIL, too.
 """
 
-from functools import partial
-
 from . import abi
 from .ffi import keep_gil
 
@@ -19,8 +17,3 @@ event_service_next = keep_gil(abi.event_service_next)
 # Only for a PubSub without a file, where they never wait. Its handles take no NO_WAIT.
 pubsub_publish = keep_gil(abi.pubsub_publish)
 pubsub_confirm = keep_gil(abi.pubsub_confirm)
-
-# Call it before these functions. Until Python 3.13, the main thread notices a signal that a thread
-# of Go has received only when it takes the GIL, or in PyErr_CheckSignals. repr calls that function,
-# and also works where ctypes.pythonapi lacks it.
-run_signal_handlers = partial(repr, None)

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, TypeAlias
+from typing import TYPE_CHECKING, Any, Generic, NamedTuple
 
 from eventbroker._values.json_payload import read_json
-from eventbroker._values.payload import Generic, NamedTuple, Payload
+from eventbroker._values.payload import Payload
 from eventbroker._values.record import format_record
 
 if TYPE_CHECKING:
@@ -33,8 +33,8 @@ class Message(NamedTuple, Generic[Payload]):
         return format_record(self)
 
 
-Handler: TypeAlias = """(
-    Callable[[Message[Payload]], bool | Awaitable[bool]]
-    | Callable[[str, Message[Payload]], bool | Awaitable[bool]]
-)"""
-Filter: TypeAlias = "Callable[[Message[Payload]], object]"
+type Handler[P: str | bytes = str] = (
+    Callable[[Message[P]], bool | Awaitable[bool]]
+    | Callable[[str, Message[P]], bool | Awaitable[bool]]
+)
+type Filter[P: str | bytes = str] = Callable[[Message[P]], object]

@@ -18,7 +18,6 @@ from eventbroker._native.constants import (
     PUBSUB_NOT_CALLED,
     STORAGE,
 )
-from eventbroker._native.no_wait import run_signal_handlers
 from eventbroker._native.structs import PUBSUB_DELIVERY_LAYOUT
 
 from .message import Message
@@ -104,7 +103,6 @@ class Receiver:
             data = buffer[start : start + size]
             payload = data if subscriber.binary else data.decode()
             message = _new_tuple(Message, (subscriber.topic, offset, payload, attempt))
-            run_signal_handlers()  # before the try, because their exception is the caller's
             try:
                 result = subscriber.handle(message, ident)
             except BaseException as error:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import warnings
-from typing import TYPE_CHECKING, Any, NoReturn
+from typing import TYPE_CHECKING, Any, NoReturn, Self
 
 from eventbroker._calls.poller import Poller
 from eventbroker._calls.shield import shield_after
@@ -24,8 +24,6 @@ from .task_service import TaskService
 
 if TYPE_CHECKING:
     from collections.abc import Generator
-
-    from typing_extensions import Self
 
     from .held_record import HeldRecord
 
@@ -123,7 +121,7 @@ class AsyncService(TaskService[Payload]):
             try:
                 with shield_after(type(cancelled)):
                     await asyncio.wait([stop])
-            except asyncio.CancelledError as error:  # noqa: PERF203
+            except asyncio.CancelledError as error:
                 cancelled = error
                 self._abort()
         stop.result()

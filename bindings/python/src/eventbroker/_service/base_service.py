@@ -6,7 +6,7 @@ from contextlib import contextmanager, nullcontext, suppress
 from contextvars import copy_context
 from ctypes import byref, c_uint64
 from math import inf
-from typing import TYPE_CHECKING, Any, TypeAlias
+from typing import TYPE_CHECKING, Any, Generic
 
 from eventbroker._calls.buffer import call_with_buffer, read_consumer_records
 from eventbroker._calls.holder import closing_on_this_thread
@@ -32,7 +32,7 @@ from eventbroker._native.constants import (
 from eventbroker._native.error import ClosedError, ForkedError
 from eventbroker._native.ffi import check
 from eventbroker._values.argument import Duration, check_handler, to_milliseconds
-from eventbroker._values.payload import Generic, Payload
+from eventbroker._values.payload import Payload
 
 from .batches import list_records
 from .held_record import HeldRecord
@@ -47,10 +47,10 @@ if TYPE_CHECKING:
     from .batches import Batch
     from .member import Member
 
-RecordHandler: TypeAlias = "Callable[[HeldRecord[Payload]], object]"
-BatchHandler: TypeAlias = "Callable[[Batch[Payload]], object]"
-OnPartitions: TypeAlias = "Callable[[list[int]], object]"
-OnError: TypeAlias = "Callable[[HeldRecord[Payload], BaseException], object]"
+type RecordHandler[P: str | bytes = str] = Callable[[HeldRecord[P]], object]
+type BatchHandler[P: str | bytes = str] = Callable[[Batch[P]], object]
+type OnPartitions = Callable[[list[int]], object]
+type OnError[P: str | bytes = str] = Callable[[HeldRecord[P], BaseException], object]
 
 CALLBACK_THREAD = -1  # in place of a delivery
 

@@ -6,7 +6,7 @@ import threading
 from collections.abc import Sequence
 from ctypes import byref, c_int64
 from functools import partial
-from typing import TYPE_CHECKING, Any, overload
+from typing import TYPE_CHECKING, Any, Generic, overload
 
 from eventbroker._calls.awaitable import awaitable
 from eventbroker._calls.background_call import arun, needs_executor, run
@@ -16,7 +16,7 @@ from eventbroker._native import abi
 from eventbroker._native.constants import EVENT_AGAIN, EVENT_END, EVENT_RECORD, OUTCOME_NAMES
 from eventbroker._native.error import ClosedError
 from eventbroker._values.argument import Duration, check_int, encode_reason, to_milliseconds
-from eventbroker._values.payload import Generic, Payload
+from eventbroker._values.payload import Payload
 
 from .held_record import HeldRecord
 

@@ -11,6 +11,7 @@ import threading
 from contextlib import contextmanager, suppress
 from ctypes import byref, c_uint64
 from math import inf
+from time import monotonic
 from typing import TYPE_CHECKING, Any
 
 from eventbroker._calls import coroutines
@@ -23,7 +24,6 @@ from eventbroker._native.constants import EVENT_AGAIN
 from eventbroker._native.error import ClosedError, ForkedError, InternalError
 from eventbroker._native.ffi import check
 from eventbroker._native.lazy import asyncio, current_loop
-from eventbroker._native.system import monotonic
 
 from .base_service import get_caller
 from .signals import is_in_signal_handler

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Generic
 
 from eventbroker._calls.awaitable import awaitable
 from eventbroker._native import abi
@@ -19,7 +19,7 @@ from eventbroker._values.argument import (
 from eventbroker._values.attributes import read_headers, read_id, read_key, read_time
 from eventbroker._values.consumer_record import ConsumerRecord
 from eventbroker._values.json_payload import read_json
-from eventbroker._values.payload import Generic, Payload
+from eventbroker._values.payload import Payload
 from eventbroker._values.record import format_record
 
 if TYPE_CHECKING:

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-import sys
 import threading
 from functools import partial
-from typing import TYPE_CHECKING, Any, TypeAlias
+from time import monotonic
+from typing import TYPE_CHECKING, Any, Generic, Self
 from weakref import WeakKeyDictionary, WeakSet, ref
 
 from eventbroker._calls.background_call import BackgroundCall, arun
@@ -17,9 +17,8 @@ from eventbroker._calls.worker import current_worker, loops
 from eventbroker._native import abi
 from eventbroker._native.greenlets import find_greenlet_package
 from eventbroker._native.lazy import asyncio, current_loop
-from eventbroker._native.system import monotonic
 from eventbroker._values.argument import Duration  # noqa: TC001 - for typing.get_type_hints
-from eventbroker._values.payload import Generic, Payload
+from eventbroker._values.payload import Payload
 
 from .batches import BatchTaker
 from .held_record import HeldRecord
@@ -29,12 +28,10 @@ if TYPE_CHECKING:
     from collections.abc import AsyncIterator, Iterable, Iterator
     from types import TracebackType
 
-    from typing_extensions import Self
-
     from .batches import Batch
     from .member import Member
 
-    Task: TypeAlias = asyncio.Task[Any]
+    type Task = asyncio.Task[Any]
 
 
 class Records(Generic[Payload]):
@@ -243,9 +240,9 @@ class _Loop:
             self._slot.dropped = True
         elif (task := _current_task()) is None:
             self._slot.settle(failed=True)
-        elif sys.version_info >= (3, 11) and task.cancelling():
+        elif task.cancelling():
             self._slot.settle(failed=False)
-        else:  # only the end of the task shows a signal, and before Python 3.11 a cancellation
+        else:  # only the end of the task shows a signal
             task.get_loop().call_soon(_settle_all, (self._slot,), task)
 
 

@@ -15,12 +15,13 @@ import sys
 import threading
 from collections.abc import Callable
 from contextlib import suppress
+from time import monotonic
 from typing import TYPE_CHECKING, Any
 
 from eventbroker._native.constants import SIGNAL_LINGER, SIGNAL_REPEAT
 from eventbroker._native.greenlets import find_greenlet_package
 from eventbroker._native.lazy import inspect
-from eventbroker._native.system import monotonic, system
+from eventbroker._native.system import system
 
 if TYPE_CHECKING:
     from types import FrameType

@@ -12,25 +12,19 @@ from __future__ import annotations
 
 import os
 from collections.abc import Callable, Iterable, Mapping
+from datetime import datetime, timedelta
 from itertools import islice
-from typing import TYPE_CHECKING, Any, TypeAlias, TypeVar
+from typing import Any
 
-from eventbroker._native.lazy import inspect, is_time_type
+from eventbroker._native.lazy import inspect
 
 from .hint import find_hint
 
-if TYPE_CHECKING:
-    from datetime import datetime, timedelta
+type Duration = float | timedelta
+"""A number is in seconds."""
+type Time = float | datetime
+"""A number is in seconds since 1970. A datetime needs a time zone."""
 
-    Duration: TypeAlias = float | timedelta
-    """A number is in seconds."""
-    Time: TypeAlias = float | datetime
-    """A number is in seconds since 1970. A datetime needs a time zone."""
-else:
-    Duration = Time = float  # is_time_type says why datetime is not imported
-
-_T = TypeVar("_T")
-_F = TypeVar("_F", bound=Callable[..., object])
 
 INT32_MIN = -(2**31)
 INT32_MAX = 2**31 - 1
@@ -78,7 +72,7 @@ def check_bool(name: str, value: bool) -> int:
     return int(value)
 
 
-def check_function(name: str, value: _F) -> _F:
+def check_function[F: Callable[..., object]](name: str, value: F) -> F:
     """Return value.
 
     Raises:
@@ -91,7 +85,7 @@ def check_function(name: str, value: _F) -> _F:
     return value
 
 
-def check_handler(name: str, value: _F) -> _F:
+def check_handler[F: Callable[..., object]](name: str, value: F) -> F:
     """Return value, which may be an async function.
 
     Raises:
@@ -105,7 +99,7 @@ def check_handler(name: str, value: _F) -> _F:
     return value
 
 
-def check_instance(name: str, value: _T, kind: type[Any]) -> _T:
+def check_instance[T](name: str, value: T, kind: type[Any]) -> T:
     """Return value.
 
     Raises:
@@ -117,7 +111,7 @@ def check_instance(name: str, value: _T, kind: type[Any]) -> _T:
     return value
 
 
-def check_iterable(name: str, value: Iterable[_T]) -> Iterable[_T]:
+def check_iterable[T](name: str, value: Iterable[T]) -> Iterable[T]:
     """Return value, without iterating over it.
 
     Raises:
@@ -131,7 +125,7 @@ def check_iterable(name: str, value: Iterable[_T]) -> Iterable[_T]:
     return value
 
 
-def take_items(name: str, value: Iterable[_T], limit: int) -> list[_T]:
+def take_items[T](name: str, value: Iterable[T], limit: int) -> list[T]:
     """Return the items of value without checking their types.
 
     Raises like check_iterable(), and ValueError if there are more items than the limit.
@@ -146,7 +140,7 @@ def take_items(name: str, value: Iterable[_T], limit: int) -> list[_T]:
     return items
 
 
-def copy_items(name: str, value: Iterable[_T]) -> tuple[_T, ...]:
+def copy_items[T](name: str, value: Iterable[T]) -> tuple[T, ...]:
     """Do the same as take_items() for a list or tuple of any length, or another iterable."""
     return tuple(value if type(value) in (list, tuple) else take_items(name, value, _MAX_ITEMS))
 
@@ -224,7 +218,7 @@ def to_seconds(name: str, duration: Duration, wanted: str = "float or timedelta"
     """
     if _is_number(duration):
         return duration  # type: ignore[return-value]
-    if not is_time_type(type(duration), "timedelta"):
+    if not issubclass(type(duration), timedelta):
         raise type_error(name, duration, wanted)
     return duration.total_seconds()  # type: ignore[union-attr]
 
@@ -238,7 +232,7 @@ def to_timestamp(name: str, time: Time, wanted: str = "float or datetime") -> fl
     """
     if _is_number(time):
         return time  # type: ignore[return-value]
-    if not is_time_type(type(time), "datetime"):
+    if not issubclass(type(time), datetime):
         raise type_error(name, time, wanted)
     if time.tzinfo is None or time.utcoffset() is None:  # type: ignore[union-attr]
         hint = (
@@ -250,12 +244,12 @@ def to_timestamp(name: str, time: Time, wanted: str = "float or datetime") -> fl
 
 def unwrap_duration(value: Any) -> Any:
     """Return a timedelta in seconds, and any other value as it is, because a call will check it."""
-    return value.total_seconds() if is_time_type(type(value), "timedelta") else value
+    return value.total_seconds() if issubclass(type(value), timedelta) else value
 
 
 def unwrap_time(name: str, value: Any) -> Any:
     """Do the same as unwrap_duration() for a datetime."""
-    return to_timestamp(name, value) if is_time_type(type(value), "datetime") else value
+    return to_timestamp(name, value) if issubclass(type(value), datetime) else value
 
 
 def to_milliseconds(

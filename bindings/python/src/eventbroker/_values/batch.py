@@ -5,7 +5,7 @@ from __future__ import annotations
 from array import array
 from ctypes import c_int64
 from struct import pack
-from typing import TYPE_CHECKING, Any, TypeAlias
+from typing import TYPE_CHECKING, Any
 
 from eventbroker._native.constants import EVENT_MAX_BATCH, OUTCOME_NAMES
 from eventbroker._native.structs import String
@@ -29,7 +29,7 @@ if TYPE_CHECKING:
 
     from .payload import Payload
 
-Deliveries: TypeAlias = "Iterable[int | ConsumerRecord[Any] | Failure[Any]]"
+type Deliveries = Iterable[int | ConsumerRecord[Any] | Failure[Any]]
 
 
 def encode_messages(
@@ -105,7 +105,7 @@ def encode_deliveries(deliveries: Deliveries) -> Any:
 def encode_groups(groups: Iterable[str]) -> Any:
     """Return an array of eb_string, which keeps its texts alive."""
     names = [encode(f"groups: group {i}:", g) for i, g in enumerate(copy_items("groups", groups))]
-    return (String * len(names))(*map(String, names, map(len, names)))
+    return (String * len(names))(*map(String, names, map(len, names), strict=True))
 
 
 def encode_after(after: DelayedRecord[Any] | tuple[Time, int] | None) -> tuple[int, int]:

@@ -2,16 +2,13 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, NoReturn
+from typing import Any, Generic, NamedTuple, NoReturn, Self
 
 from .argument import Duration, unwrap_duration
 from .attributes import read_headers, read_id, read_key, read_time
 from .json_payload import read_json
-from .payload import Generic, NamedTuple, Payload
+from .payload import Payload
 from .record import format_record
-
-if TYPE_CHECKING:
-    from typing_extensions import Self
 
 
 class Settlement(NamedTuple):

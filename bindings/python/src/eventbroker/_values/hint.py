@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
+from datetime import date, timedelta
 from os import PathLike
-
-from eventbroker._native.lazy import is_time_type
 
 _BYTES = (bytes, bytearray, memoryview)
 _TEXTS = ("key", "id", "headers")  # arguments that programs often have as a number or a UUID
@@ -39,7 +38,7 @@ def _hint_for_int(name: str, value: object) -> str:
 
 
 def _hint_for_duration(name: str, value: object) -> str:
-    if is_time_type(type(value), "date"):
+    if issubclass(type(value), date):
         hints = {"delay": "pass a time as not_before", "seconds": _TIMEDELTA}
         return hints.get(name, "subtract datetime.now() from it")
     if _is_text_of(float, value):
@@ -77,7 +76,7 @@ def _is_identifier(kind: type) -> bool:
 
 
 def _hint_for_time(name: str, kind: type) -> str:
-    if is_time_type(kind, "timedelta"):
+    if issubclass(kind, timedelta):
         if name == "not_before":
             return "pass a duration as delay"
         return (
@@ -85,6 +84,6 @@ def _hint_for_time(name: str, kind: type) -> str:
             if name == "start"
             else "add it to a datetime"
         )
-    if is_time_type(kind, "date"):
+    if issubclass(kind, date):
         return "add a time of day with datetime.combine()"
     return "convert it with datetime.fromisoformat()" if issubclass(kind, str) else ""

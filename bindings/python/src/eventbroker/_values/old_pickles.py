@@ -2,12 +2,9 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple, Self
 
 from .record import DeadLetter
-
-if TYPE_CHECKING:
-    from typing_extensions import Self
 
 
 class PickledAsTuple:

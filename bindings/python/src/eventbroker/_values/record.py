@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Any, Generic, NamedTuple
 
 from .json_payload import read_json
-from .payload import Generic, NamedTuple, Payload
+from .payload import Payload
 
 _SHOWN = 100  # characters or bytes of a payload
 

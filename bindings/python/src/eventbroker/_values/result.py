@@ -6,15 +6,7 @@ importing that module takes long.
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, NoReturn
-
-if TYPE_CHECKING:
-    from typing_extensions import Self, dataclass_transform
-else:
-
-    def dataclass_transform(**_: bool) -> Any:
-        """Return a decorator that changes nothing."""
-        return lambda kind: kind
+from typing import TYPE_CHECKING, Any, NoReturn, Self, dataclass_transform
 
 
 @dataclass_transform(kw_only_default=True, frozen_default=True)
@@ -28,6 +20,7 @@ class Result:
         _names: tuple[str, ...]
 
     def __init_subclass__(cls) -> None:
+        super().__init_subclass__()
         if Result in cls.__bases__:
             cls._names = tuple(cls.__annotations__)
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from eventbroker._native.constants import ORDER_NAMES
 
@@ -13,8 +13,6 @@ if TYPE_CHECKING:
     from collections.abc import Callable
 
     from .rules import Order
-
-_T = TypeVar("_T")
 
 
 class ResultReader(WordReader):
@@ -33,7 +31,7 @@ class ResultReader(WordReader):
         """Return a reader for an inner frame, and skip all of that frame."""
         return ResultReader(self.octets(), self._binary)
 
-    def results(self, read: Callable[[ResultReader], _T]) -> list[_T]:
+    def results[T](self, read: Callable[[ResultReader], T]) -> list[T]:
         """Read a list of inner frames."""
         return [read(self.frame()) for _ in range(self.number())]
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from math import inf
-from typing import Any, Literal, TypeAlias
+from typing import Any, Literal
 
 from eventbroker._native.constants import OFF, ORDER_NAMES
 
@@ -22,8 +22,8 @@ from .argument import (
     wrong_type,
 )
 
-Order: TypeAlias = Literal["partition", "key"]
-Rules: TypeAlias = tuple[int | None, Duration, Duration | None, bool | None, Order | None]
+type Order = Literal["partition", "key"]
+type Rules = tuple[int | None, Duration, Duration | None, bool | None, Order | None]
 """max_attempts, backoff, max_backoff, jitter and order."""
 
 

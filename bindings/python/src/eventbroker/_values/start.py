@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from typing import Literal, TypeAlias
+from typing import Literal
 
 from eventbroker._native.constants import EVENT_START_END, EVENT_START_OLDEST
 
 from .argument import Time, encode, encode_time, to_timestamp, value_error
 
-Start: TypeAlias = Literal["oldest", "end"] | Time
+type Start = Literal["oldest", "end"] | Time
 
 _NAMED_STARTS = {"oldest": EVENT_START_OLDEST, "end": EVENT_START_END}
 

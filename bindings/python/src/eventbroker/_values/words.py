@@ -85,7 +85,7 @@ class WordWriter:
         try:
             numbers = pack(f"<q{count}i{count % 2 * 4}x", count, *values)
             self._parts.append(self._encodings[text] + numbers)
-        except (struct_error, UnicodeEncodeError):
+        except struct_error, UnicodeEncodeError:
             return False
         return True
 
@@ -131,8 +131,7 @@ class WordReader:
 
     def number(self) -> int:
         """Read an integer, which may be the number of elements that follow."""
-        number: int
-        (number,) = unpack_from("<q", self._frame, self._at)
+        number: int = unpack_from("<q", self._frame, self._at)[0]
         self._at += _WORD
         return number
 

@@ -18,6 +18,4 @@ else:
         name="eventbroker",
     )
 
-__all__ = ["monotonic", "system"]
-
-monotonic = system.monotonic  # a name of its own, because the frequent calls read the clock
+__all__ = ["system"]

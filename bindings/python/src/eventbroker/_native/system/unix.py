@@ -5,7 +5,6 @@ from __future__ import annotations
 import mmap
 import os
 import sys
-import time
 
 TYPE_CHECKING = False  # importing typing takes long
 assert sys.platform != "win32" or not TYPE_CHECKING
@@ -20,7 +19,6 @@ HAS_DESCRIPTORS = True  # whether every event loop can watch a pipe that the lib
 TICK = 0.0  # s: how much too early a timer of the system can end
 LOCK_SLICE: float | None = None  # s: longest wait for a lock or queue, if Ctrl-C cannot end it
 
-monotonic = time.monotonic  # the clock of all deadlines
 encode_path = os.fsencode
 
 _ADDRESS_SPACE = 2  # GB that the Go runtime and a few threads need, most of them only reserved

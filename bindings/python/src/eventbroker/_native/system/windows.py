@@ -7,7 +7,6 @@ import mmap
 import os
 import struct
 import sys
-import time
 from ctypes import CDLL, c_void_p, create_unicode_buffer
 
 TYPE_CHECKING = False  # importing typing takes long
@@ -23,8 +22,6 @@ HAS_DESCRIPTORS = False
 TICK = 0.016
 LOCK_SLICE: float | None = 0.1
 
-monotonic = time.perf_counter  # before Python 3.13, time.monotonic advances only once in a tick
-
 _MAX_PATH = 32768  # characters
 _MACHINES = {"x86-64": 0x8664, "ARM64": 0xAA64, "32-bit x86": 0x14C}
 _DOS_HEADER = struct.Struct("<2s58xI")  # "MZ", offset of the PE header
@@ -37,7 +34,7 @@ def encode_path(path: str | bytes | os.PathLike[str] | os.PathLike[bytes]) -> by
 
 
 def is_free_threaded() -> bool:
-    return "t" in sys.winver  # for example 3.13t-arm64
+    return "t" in sys.winver  # for example 3.15t-arm64
 
 
 def after_fork(_function: Callable[[], object]) -> None:
