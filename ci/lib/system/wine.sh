@@ -3,7 +3,7 @@
 
 # These are older than the project requires, because conda-forge offers us no later ones for Windows.
 # WINE_PYTHON and WINE_JDK select others.
-wine_python_package=python=3.14.7
+wine_python_package=python=3.14.6
 wine_jdk_package=openjdk=24.0.2
 wine_python=${WINE_PYTHON:-$build/tools/windows-${wine_python_package/=/-}}
 wine_jdk=${WINE_JDK:-$build/tools/windows-${wine_jdk_package/=/-}/Library/lib/jvm}
@@ -19,7 +19,8 @@ from_conda_forge() {
     [[ ! -e $folder/complete ]] || return 0
     command -v micromamba >/dev/null || die "$without_micromamba"
     rm -rf "$folder"
-    micromamba create --yes --quiet --prefix "$folder" --platform win-64 --override-channels --channel conda-forge "$1" >&2 || return
+    micromamba create --yes --quiet --prefix "$folder" --platform win-64 --override-channels --channel conda-forge "$1" >&2 ||
+        die "micromamba cannot install $1 for Windows"
     rm -rf "${folder:?}/lib" # micromamba puts pip there, and Python would take the folder for Lib
     touch "$folder/complete"
 }
