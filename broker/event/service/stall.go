@@ -45,14 +45,29 @@ type RoomWait struct {
 // roomWaits has the waits of the process: *RoomWait => the deliveries of its handler.
 var roomWaits sync.Map
 
-// Begin lets the drains and closings of the process know the wait of the thread, until the caller calls end.
+// Begin lets the time limits, drains and closings of the process know the wait of the thread, until the caller calls
+// end.
 func (w *RoomWait) Begin(thread holder.Thread) (end func()) {
 	var held deliveries // and not the thread, because a send may outlast its handler
+	var resumes []func()
 	for _, s := range live.mayHold(thread) {
-		held = append(held, s.heldBy(thread)...)
+		own := s.heldBy(thread)
+		held = append(held, own...)
+		if s.options.HandlerTimeout != 0 && !w.isInTopicOf(s.group) {
+			resumes = append(resumes, s.limits.pause(own, w))
+		}
 	}
 	roomWaits.Store(w, held)
-	return func() { roomWaits.Delete(w) }
+	return func() {
+		roomWaits.Delete(w)
+		for _, resume := range resumes {
+			resume()
+		}
+	}
+}
+
+func (w *RoomWait) isInTopicOf(g Group) bool {
+	return w.Topic == g.Topic && w.HomeID == g.HomeID && (w.HomeID != 0 || w.Broker == g.Broker)
 }
 
 func (w *RoomWait) isOver() bool {

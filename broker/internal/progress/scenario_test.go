@@ -32,7 +32,7 @@ var scenarios = []struct {
 		{kind: fastFailures, at: time.Minute, stage: mail, count: 1},
 		{kind: fullBroker, at: 2 * time.Minute},
 	}}},
-	// Each send that waits for too long leaves an overdue handler behind.
+	// A wait for room is longer than the timeout.
 	{"timeouts in a full pipeline", plan{timeout: 30 * time.Second, length: 10 * time.Minute, troubles: []trouble{
 		{kind: fastFailures, at: time.Minute, stage: mail, count: 1},
 		{kind: fullBroker, at: 2 * time.Minute},
@@ -99,7 +99,7 @@ var scenarios = []struct {
 		{kind: fastFailures, at: time.Minute, stage: mail, count: 1},
 		{kind: fullBroker, at: 2 * time.Minute},
 	}}},
-	// The handlers of billing time out while they wait for room, but they do not hang for ever.
+	// The handlers of billing wait for room for many times their timeout.
 	{"pause in a full pipeline", plan{timeout: 30 * time.Second, length: 30 * time.Minute, troubles: []trouble{
 		{kind: pause, at: time.Minute, stage: mail, length: 10 * time.Minute},
 		{kind: fullBroker, at: 2 * time.Minute},
@@ -145,8 +145,8 @@ var scenarios = []struct {
 		{kind: longJobs, at: 30 * time.Second, count: 1, length: time.Second},
 		{kind: deployments, at: time.Minute, count: 4, length: 2 * time.Second},
 	}}},
-	// The body is overdue, but its loop ends only when the send has found room.
-	{"stop of an overdue loop", plan{
+	// The body has waited for room for longer than its timeout.
+	{"stop of a loop that waits for room", plan{
 		style: loops, workers: 1, timeout: 5 * time.Second, length: 10 * time.Minute,
 		troubles: []trouble{
 			{kind: pause, at: time.Minute, stage: mail, length: time.Minute},

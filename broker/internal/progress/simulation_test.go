@@ -137,12 +137,16 @@ func (s *simulation) send(ctx context.Context, b *event.Broker, r record) error 
 }
 
 // checkLimits has the ninth sentence. A broker is full only after a record has passed max_bytes, and each empty
-// partition then still takes a record (OP-03).
+// partition then still takes a record (OP-03). A record that one group has taken counts twice until the other has it.
 func (s *simulation) checkLimits(topic string) {
 	status, err := s.operator.Inspect(topic)
 	s.check(status, err)
 	const largestRecord = importPadding + 100
-	hasTooManyBytes := status.UsedBytes > int64(smallMaxBytes+s.partitions*largestRecord)
+	copies := 0
+	if groups := status.Groups; len(groups) == 2 {
+		copies = max(groups[0].InFlight, groups[1].InFlight)
+	}
+	hasTooManyBytes := status.UsedBytes > int64(smallMaxBytes+(s.partitions+copies)*largestRecord)
 	if hasTooManyBytes || status.Retained > s.partitions*status.Capacity {
 		l := s.ledger
 		l.mu.Lock()

@@ -17,6 +17,38 @@ cases:
       - {call: [running, s], returns: true}
       - {call: [notes, errors, 0], returns: []}
 
+  - id: service-does-not-count-a-wait-for-room-in-another-topic
+    spec: [SV-15, EX-17]
+    why: each attempt lasts longer than the limit, and one of twenty will have been in time beside its wait
+    new: [1]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [create, u, 1], returns: true}
+      - {call: [publish, u, 0, old], returns: 0}
+      - {call: [publish, t, 0, a], returns: 0}
+      - call:
+          - serve
+          - s
+          - t
+          - g
+          - [{do: [[note, sends, [send, u, b, {time: 5, timeout: 200}]]]}]
+          - {max_attempts: 20, backoff: 1, max_backoff: 1, handler_timeout: 100}
+        returns: null
+      - {call: [drain, s, null], returns: null}
+      - {call: [progress, t, g], returns: {members: 0, partitions: [[1, 0, 0]]}}
+
+  - id: service-counts-a-wait-for-room-in-its-own-topic
+    spec: [SV-15, EX-17]
+    why: the handler waits for the room of its own record, which only the limit frees
+    new: [1]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - call: [serve, s, t, g, [{match: a, do: [[note, sends, [send, t, b, {time: 5, timeout: 60000}]]]}], {member: m, max_attempts: 1, handler_timeout: 50}]
+        returns: null
+      - {call: [log, 1], returns: ["handler timed out: dead letter"]}
+      - {call: [causes, t, g], returns: [[0, 0, "timed out after 50 ms", m]]}
+
   - id: service-replaces-each-overdue-worker
     spec: [SV-06, SV-12, SV-15]
     why: one worker makes both attempts of both records, and drain waits for none of its handlers
