@@ -128,6 +128,9 @@ func (p *plan) fitToPromise() {
 	if p.has(longJobs) && p.timeout != 0 {
 		p.timeout = longJob + time.Minute
 	}
+	if p.has(deployments) && p.has(fullBroker, jam) && p.timeout != 0 { // a job that lasts for the timeout is not healthy
+		p.timeout = max(p.timeout, p.slowMail()+time.Second)
+	}
 }
 
 func drawTrouble(r *rand.Rand, p plan, kind troubleKind) trouble {

@@ -81,6 +81,9 @@ func (p plan) workersFor(s stage) int {
 	return 1
 }
 
+// slowMail returns the length of a job at which mail handles one record a second.
+func (p plan) slowMail() time.Duration { return time.Duration(p.workersFor(mail)) * time.Second }
+
 // attemptTime returns for how long a handler of this duration keeps its worker.
 func (p plan) attemptTime(takes time.Duration) time.Duration {
 	if p.timeout != 0 && p.style == services {

@@ -104,6 +104,11 @@ var scenarios = []struct {
 		{kind: pause, at: time.Minute, stage: mail, length: 10 * time.Minute},
 		{kind: fullBroker, at: 2 * time.Minute},
 	}}},
+	// The wait for room outlasts all retries.
+	{"long pause in a full pipeline", plan{timeout: 30 * time.Second, length: 90 * time.Minute, troubles: []trouble{
+		{kind: pause, at: time.Minute, stage: mail, length: 80 * time.Minute},
+		{kind: fullBroker, at: 2 * time.Minute},
+	}}},
 	// The healthy records fail once, with the sick record of their batch. They must not wait for all due retries.
 	{"failed batch beside slowly failing keys", plan{
 		style: batches, workers: 1, length: 55 * time.Minute,

@@ -158,7 +158,7 @@ func (s *simulation) sendImport(t trouble, padding int) {
 	t.stage = billing
 	r := record{takes: s.job, padding: padding}
 	if s.has(deployments) {
-		r.takesLater = time.Duration(s.workersFor(mail)) * time.Second
+		r.takesLater = s.slowMail()
 		s.ledger.addBurst(t.count, record{stage: mail, takes: r.takesLater})
 	}
 	s.sendBurst(t, r)
