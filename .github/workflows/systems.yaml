@@ -47,7 +47,7 @@ jobs:
       - name: The corpus, in memory, in a file and on a cluster
         if: matrix.part == 'corpus'
         run: |
-          mvn -B -q dependency:copy -Dartifact=com.google.code.gson:gson:2.10 -DoutputDirectory=build/tools
+          mvn -B -q dependency:copy -Dartifact=com.google.code.gson:gson:2.15.0 -DoutputDirectory=build/tools
           ci/conform --all
           ci/conform --surface c-file,python-c-file,python-async-file,cpp-file,java-file 'event/file-*'
           ci/conform --surface cluster-r1

@@ -1,4 +1,4 @@
-<!-- `mvn install` builds the library and the jars. It needs JDK 22 or later, Go and a C compiler. -->
+<!-- `mvn install` builds the library and the jars. It needs JDK 25, Maven 3.10, Go and a C compiler. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
     <modelVersion>4.0.0</modelVersion>
     <groupId>io.github.eventbroker</groupId>
@@ -30,7 +30,7 @@
     </developers>
 
     <properties>
-        <maven.compiler.release>22</maven.compiler.release>
+        <maven.compiler.release>25</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <!-- With a fixed time, the same sources give the same jars. -->
         <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -105,12 +105,16 @@
         <plugins>
             <plugin>
                 <artifactId>maven-enforcer-plugin</artifactId>
-                <version>3.7.0</version>
+                <version>3.8.0</version>
                 <configuration>
                     <rules>
+                        <requireMavenVersion>
+                            <version>[3.10,)</version>
+                            <message>This needs Maven 3.10 or later, but ${maven.home} is ${maven.version}.</message>
+                        </requireMavenVersion>
                         <requireJavaVersion>
-                            <version>[22,)</version>
-                            <message>This needs JDK 22 or later, but ${java.home} is ${java.version}: set JAVA_HOME.</message>
+                            <version>[25,)</version>
+                            <message>This needs JDK 25 or later, but ${java.home} is ${java.version}: set JAVA_HOME.</message>
                         </requireJavaVersion>
                         <evaluateBeanshell> <!-- From 1.21 on, Go fetches the version in go.mod, or names it. -->
                             <condition>
@@ -130,7 +134,7 @@
             <plugin> <!-- builds the library for this JDK, for example in native/linux-x86_64 -->
                 <groupId>org.codehaus.mojo</groupId>
                 <artifactId>exec-maven-plugin</artifactId>
-                <version>3.6.4</version>
+                <version>3.8.1</version>
                 <executions>
                     <execution>
                         <id>library</id>
@@ -163,7 +167,7 @@
             </plugin>
             <plugin>
                 <artifactId>maven-surefire-plugin</artifactId>
-                <version>3.6.1</version>
+                <version>3.7.0</version>
                 <configuration>
                     <argLine>--enable-native-access=ALL-UNNAMED</argLine>
                     <useModulePath>false</useModulePath> <!-- tests pass their class path to other JVMs -->
@@ -172,7 +176,7 @@
             </plugin>
             <plugin>
                 <artifactId>maven-source-plugin</artifactId>
-                <version>3.4.0</version>
+                <version>3.5.0</version>
                 <configuration><excludes><exclude>**/*.so.2</exclude><exclude>**/*.dll</exclude></excludes></configuration>
                 <executions><execution><goals><goal>jar-no-fork</goal></goals></execution></executions>
             </plugin>
@@ -188,7 +192,7 @@
             <plugin> <!-- `mvn spotless:apply` formats the code, and `mvn spotless:check` checks the format -->
                 <groupId>com.diffplug.spotless</groupId>
                 <artifactId>spotless-maven-plugin</artifactId>
-                <version>3.11.0</version>
+                <version>3.12.0</version>
                 <configuration>
                     <baseDir>${eventbroker.root}</baseDir>
                     <lineEndings>UNIX</lineEndings>

@@ -14,7 +14,7 @@ default_surfaces() {
     local java=,java
     if [[ ! -e $kit/bin/adapter-java && ! -e $kit/bin/adapter-java.args ]]; then
         java=''
-        echo 'Java is left out, because it needs JDK 22 or later' >&2
+        echo 'Java is left out, because it needs JDK 25 or later' >&2
     fi
     echo "go,c,python,python-c,cpp$java,file"
 }
@@ -68,7 +68,7 @@ java_adapter() {
     if [[ $hashes != "$(cat "$classes/hashes" 2>/dev/null)" ]]; then
         rm -rf "$classes"
         # Exempt: the jar of Gson is not ours (path, classfile).
-        javac -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC --release 22 -Xlint:all,-restricted,-path,-classfile -Werror \
+        javac -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC --release 25 -Xlint:all,-restricted,-path,-classfile -Werror \
             -cp "$GSON_JAR" -d "$classes" "${sources[@]}"
         echo "$hashes" >"$classes/hashes"
     fi

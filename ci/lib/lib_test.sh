@@ -232,13 +232,13 @@ missing_packages_are_named_at_once() {
 
 an_old_jdk_is_passed_over() {
     local version
-    for version in 21.0.4 22; do
+    for version in 24.0.2 25; do
         install -D /dev/null "$work/jdk $version/bin/javac"
         echo "JAVA_VERSION=\"$version\"" >"$work/jdk $version/release"
     done
-    JAVA_HOME="$work/jdk 21.0.4" PATH="$work/jdk 21.0.4/bin:$work/jdk 22/bin:$PATH" \
+    JAVA_HOME="$work/jdk 24.0.2" PATH="$work/jdk 24.0.2/bin:$work/jdk 25/bin:$PATH" \
         bash -c "source '$work/ci/lib/lib.sh'; find_jdk; command -v javac" >"$work/out" 2>&1 || fail 'it finds no JDK'
-    prints 'jdk 22/bin/javac'
+    prints 'jdk 25/bin/javac'
 }
 
 # chosen_bazel VERSION: prints the Bazel that ci/bazel takes if the PATH has only this version, and no micromamba.

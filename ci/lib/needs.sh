@@ -40,13 +40,13 @@ go_builds() {
     done
 }
 
-# find_jdk looks for JDK 22 or later in JAVA_HOME, the PATH and the system's folders. It exports
+# find_jdk looks for JDK 25 or later in JAVA_HOME, the PATH and the system's folders. It exports
 # JAVA_HOME and puts the JDK first on the PATH, or returns 1.
 find_jdk() {
     local home
     while read -r home; do
         [[ -x $home/bin/javac ]] || continue
-        [[ $(sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$home/release" 2>/dev/null) -ge 22 ]] || continue
+        [[ $(sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$home/release" 2>/dev/null) -ge 25 ]] || continue
         export JAVA_HOME=$home PATH=$home/bin:${PATH#"$home/bin:"}
         return 0
     done < <(jdk_homes)
@@ -112,7 +112,7 @@ needs() {
     {
         [[ ${#packages[@]} -eq 0 ]] || update_lists
         [[ -z $lacks_jdk ]] || offers_jdk ||
-            die 'Java needs JDK 22 or later, and apt-get offers none here. Install one, set JAVA_HOME, then start again'
+            die 'Java needs JDK 25 or later, and apt-get offers none here. Install one, set JAVA_HOME, then start again'
         echo 'This machine lacks:'
         [[ -z $lacks_go ]] || echo "  Go $go, for build/tools (70 MB)"
         [[ -z $lacks_venv ]] || echo '  Python packages, for build/venv (40 MB)'

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Types the pages' commands for installing, as a new user does: with a checkout, and in projects outside it.
-# Needs Maven and JDK 22 or later. Arguments select some of the functions try_NAME.
+# Needs Maven and JDK 25 or later. Arguments select some of the functions try_NAME.
 # shellcheck disable=SC2016 # the shell that runs a page's command expands its variables
 source "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 
@@ -160,7 +160,7 @@ try_git_url() {
 main() {
     local name names=("$@")
     [[ $# -gt 0 ]] || lines names < <(compgen -A function try_ | sed s/try_//)
-    find_jdk || die 'needs JDK 22 or later'
+    find_jdk || die 'needs JDK 25 or later'
     work=$(mktemp -d)
     trap 'rm -rf "$work"' EXIT
     copy_tree "$work/tree.git"

@@ -157,7 +157,7 @@ end_run() {
     local failed skipped
     failed=$(count_results failed)
     skipped=$(count_results skipped)
-    [[ ! -e $shared/built || -x build/bin/adapter-java ]] || echo 'Java is left out, because it needs JDK 22 or later'
+    [[ ! -e $shared/built || -x build/bin/adapter-java ]] || echo 'Java is left out, because it needs JDK 25 or later'
     print_slowest
     echo "$(count_results passed) passed, $failed failed$([[ $skipped -eq 0 ]] || echo ", $skipped skipped")"
     [[ $failed -eq 0 ]] || die "failed: $(sed -n 's/^failed \(.*\)/\1;/p' "$shared/results" | paste -sd ' ')"

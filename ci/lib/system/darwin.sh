@@ -12,7 +12,7 @@ export CPLUS_INCLUDE_PATH=${CPLUS_INCLUDE_PATH:+$CPLUS_INCLUDE_PATH:}${HOMEBREW_
 # Homebrew does not register its JDK with java_home.
 jdk_homes() {
     echo "${JAVA_HOME-}"
-    /usr/libexec/java_home -v 22+ 2>/dev/null || true
+    /usr/libexec/java_home -v 25+ 2>/dev/null || true
     printf '%s/opt/openjdk/libexec/openjdk.jdk/Contents/Home\n' "${HOMEBREW_PREFIX:-/opt/homebrew}" /usr/local
 }
 

@@ -2,8 +2,8 @@
 # They define `install_command PACKAGE`, which prints the command for a package of packages.txt.
 # shellcheck shell=bash disable=SC2034,SC2154
 
-export GSON_JAR=${GSON_JAR:-$build/tools/gson-2.10.jar}
-get_gson='mvn dependency:copy -Dartifact=com.google.code.gson:gson:2.10 -DoutputDirectory=build/tools'
+export GSON_JAR=${GSON_JAR:-$build/tools/gson-2.15.0.jar}
+get_gson='mvn dependency:copy -Dartifact=com.google.code.gson:gson:2.15.0 -DoutputDirectory=build/tools'
 
 use_own_go() { uses+=(golang); }
 

@@ -66,8 +66,8 @@ func allLanguages(t *testing.T) []language {
 	}
 
 	if _, err := os.Stat(filepath.Join(build, "bin", surface.JavaAdapterFile)); err != nil {
-		require.Zero(t, rounds(t), "the long form needs JDK 22 or later")
-		t.Log("Java is left out, because it needs JDK 22 or later")
+		require.Zero(t, rounds(t), "the long form needs JDK 25 or later")
+		t.Log("Java is left out, because it needs JDK 25 or later")
 		return all
 	}
 	classes := filepath.Join(build, "adapter-java") + string(filepath.ListSeparator) + folder

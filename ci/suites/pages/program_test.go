@@ -133,19 +133,19 @@ func TestPrograms_Java(t *testing.T) {
 // checkJava compiles the binding, and runs each program as a source file.
 func checkJava(t *testing.T, all []program) {
 	const module = "io.github.eventbroker"
-	if command(t, "javac", "--release=22", "--version").quietly() != nil {
-		t.Skip("needs JDK 22 or later on the PATH")
+	if command(t, "javac", "--release=25", "--version").quietly() != nil {
+		t.Skip("needs JDK 25 or later on the PATH")
 	}
 	libraryFolder(t)
 	classes := t.TempDir()
-	require.NoError(t, command(t, "javac", "--release=22", "-d", classes, "--module", module,
+	require.NoError(t, command(t, "javac", "--release=25", "-d", classes, "--module", module,
 		"--module-source-path", module+"=bindings/java/src/main/java").quietly())
 	for _, p := range all {
 		t.Run(p.name, func(t *testing.T) {
 			t.Parallel()
 			source := filepath.Join(t.TempDir(), "Main.java")
 			require.NoError(t, os.WriteFile(source, []byte(p.text), 0o600))
-			p.check(t, command(t, "java", "--source", "22", "-ea", "-XX:TieredStopAtLevel=1",
+			p.check(t, command(t, "java", "--source", "25", "-ea", "-XX:TieredStopAtLevel=1",
 				"--enable-native-access=ALL-UNNAMED", "--class-path", filepath.Join(classes, module), source))
 		})
 	}

@@ -140,7 +140,7 @@ func javaCommand(t *testing.T, classes ...string) []string {
 
 func runJava(t *testing.T, p program, _ bool) (string, error) {
 	main := slices.Collect(maps.Keys(p.files))[0]
-	words := append(javaCommand(t), "--source", "22", p.write(t, main))
+	words := append(javaCommand(t), "--source", "25", p.write(t, main))
 	return p.run(t, words[0], words[1:]...)
 }
 

@@ -117,7 +117,7 @@ func buildShop(t *testing.T, p program, strict bool) (string, error) {
 	case "java":
 		gson := os.Getenv("GSON_JAR")
 		_, err := standardOutput(todaysTree(t).command(t, "javac", append([]string{
-			"-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC", "--release=22", "-d", folder, "--class-path", "build/adapter-java:" + gson,
+			"-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC", "--release=25", "-d", folder, "--class-path", "build/adapter-java:" + gson,
 		}, sources...)...))
 		return "'" + strings.Join(javaCommand(t, folder, gson), "' '") + "' shop.Shop", err
 	}

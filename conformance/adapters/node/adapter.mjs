@@ -17,7 +17,7 @@ const HELLO = {
 };
 
 if (!("rawJSON" in JSON) || typeof JSON.rawJSON !== "function") {
-    console.error(`This adapter needs Node.js 22 or later to keep integers exact, but this is ${process.version}.`);
+    console.error(`This adapter needs Node.js 26 or later, but this is ${process.version}.`);
     process.exit(1);
 }
 const { rawJSON } = JSON;

@@ -48,7 +48,7 @@ func TestDefaultSurfaces_LeaveOutJavaUntilItIsBuilt(t *testing.T) {
 	names := defaultSurfaces(root, &notices)
 	assert.NotContains(t, names, "java")
 	assert.Contains(t, names, "cpp", "other missing adapters must fail the run")
-	assert.Contains(t, notices.String(), "java is left out: ci/conform builds it only if it finds JDK 22")
+	assert.Contains(t, notices.String(), "java is left out: ci/conform builds it only if it finds JDK 25")
 
 	require.NoError(t, os.MkdirAll(filepath.Join(root, surface.Build, "bin"), 0o750))
 	require.NoError(t, os.WriteFile(filepath.Join(root, surface.Build, "bin", surface.JavaAdapterFile), nil, 0o600))

@@ -108,7 +108,7 @@ var (
 		},
 		Cancels: true,
 		Results: true,
-		Tool:    "JDK 22 or later",
+		Tool:    "JDK 25 or later",
 	}
 )
 

@@ -5,7 +5,7 @@
 #   java.sh test CLASS#METHOD   runs one test, and fails unless it has run and passed
 source ci/lib/kit.sh
 source ci/lib/java.sh
-find_jdk || die 'Java needs JDK 22 or later'
+find_jdk || die 'Java needs JDK 25 or later'
 
 # This jar has all of JUnit, and starts much faster than Maven.
 version=$(sed -n '/>junit-jupiter</{n;s/.*<version>\(.*\)<.*/\1/p}' bindings/java/pom.xml)
@@ -15,7 +15,7 @@ tests=$build/tests-java
 build_tests() {
     [[ -e $junit ]] || maven org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy \
         "-Dartifact=org.junit.platform:junit-platform-console-standalone:$version" "-DoutputDirectory=$build/tools"
-    javac "-J$short_jvm" --release 22 -cp "$build/adapter-java:$junit" -d "$tests" \
+    javac "-J$short_jvm" --release 25 -cp "$build/adapter-java:$junit" -d "$tests" \
         -sourcepath bindings/java/src/test/java bindings/java/src/test/java/io/github/eventbroker/*.java
 }
 

@@ -52,8 +52,7 @@ count_cpp() {
 }
 
 count_java() {
-    find_jdk || die 'Java needs a JDK'
-    at_least 24 java --version || die 'only JDK 24 and later can rewrite classes'
+    find_jdk || die 'Java needs JDK 25 or later'
     cp -R build/adapter-java "$work/classes"
     javac -d "$work/classes" "$here/Count.java"
     # Abi is generated, and has a method for each function of the library.

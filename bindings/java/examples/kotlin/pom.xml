@@ -6,8 +6,8 @@
     <version>1</version>
 
     <properties>
-        <kotlin.version>2.4.21</kotlin.version>
-        <kotlin.compiler.jvmTarget>22</kotlin.compiler.jvmTarget>
+        <kotlin.version>2.5.0</kotlin.version>
+        <kotlin.compiler.jvmTarget>25</kotlin.compiler.jvmTarget>
         <kotlin.compiler.daemon>false</kotlin.compiler.daemon>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     </properties>
@@ -39,7 +39,7 @@
             <plugin>
                 <groupId>org.codehaus.mojo</groupId>
                 <artifactId>exec-maven-plugin</artifactId>
-                <version>3.6.4</version>
+                <version>3.8.1</version>
                 <configuration>
                     <executable>${java.home}/bin/java</executable>
                     <arguments>

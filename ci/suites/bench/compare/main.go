@@ -72,7 +72,7 @@ func (o options) check() error {
 	case o.write && (!hasWholePages || o.match != "" || o.against != "" || o.smoke):
 		return errors.New("--write: needs a whole run, or --only with pages, disk or size, without --match, --against and --smoke")
 	case o.write && o.noJava && o.only != sizeGroup:
-		return errors.New("--write: the rows of Java need JDK 22 or later")
+		return errors.New("--write: the rows of Java need JDK 25 or later")
 	}
 	return nil
 }
