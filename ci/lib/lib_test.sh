@@ -230,6 +230,54 @@ missing_packages_are_named_at_once() {
     prints 'apt-get update && apt-get install -y --no-install-recommends one two'
 }
 
+# stand_in NAME BODY: writes a program that hides the system's from with_stand_ins.
+stand_in() { printf '#!/bin/sh\n%s\n' "$2" | install -D /dev/stdin "$work/stand-ins/$1"; }
+
+# with_stand_ins COMMANDS: runs them after `needs kit`, on a PATH without the machine's micromamba.
+with_stand_ins() {
+    PATH=$work/bin:$work/stand-ins:$work/system bash -c "source '$work/ci/lib/lib.sh'; needs kit; $1" >"$work/out" 2>&1
+}
+
+old_tools_are_replaced_only_with_micromamba() {
+    mkdir "$work/system"
+    ln -s /usr/bin/* "$work/system"
+    rm -f "$work/system"/{micromamba,go}
+    grep -E '^(gcc|cmake)=' "$checkout/ci/lib/packages.txt" >"$work/ci/lib/packages.txt"
+    stand_in go true
+    stand_in gcc 'echo 16.1.0'
+    stand_in g++ 'echo 16.1.0'
+    stand_in cmake 'echo cmake version 4.10.0'
+    with_stand_ins true || fail 'it refuses tools that are new enough'
+    [[ ! -s $work/out ]] || fail 'it installs something though the tools are new enough'
+
+    stand_in g++ 'echo 15.2.0'
+    stand_in cmake 'echo cmake version 4.3.9'
+    ! with_stand_ins true || fail 'it goes on with old tools'
+    prints 'needs GCC 16, CMake 4.4, or later versions'
+    prints 'put micromamba on the PATH'
+
+    # shellcheck disable=SC2016 # the stand-in expands them
+    stand_in micromamba 'while [ "$1" != --prefix ]; do shift; done
+        mkdir -p "$2/bin" && cd "$2/bin" || exit
+        case $2 in */cmake-*) set cmake ;; *) set x-conda-linux-gnu-gcc x-conda-linux-gnu-g++ ;; esac
+        for name; do
+            printf "#!/bin/sh\necho our $name 99.0\n" | install /dev/stdin $name
+        done
+        [ -z "$INTERRUPTED" ]'
+    ! INTERRUPTED=yes with_stand_ins true || fail 'it goes on after a failed installation'
+    with_stand_ins 'c++; cmake' || fail 'it does not install the tools'
+    prints 'ok   GCC 16' # the half of the first installation does not count
+    prints 'our x-conda-linux-gnu-g++'
+    prints 'our cmake'
+
+    rm "$work/stand-ins/micromamba"
+    with_stand_ins cmake || fail 'it does not find the installed tools'
+    [[ $(<"$work/out") == 'our cmake 99.0' ]] || fail 'it installs the tools again'
+    stand_in cmake 'echo cmake version 4.4.0'
+    with_stand_ins cmake || fail 'it refuses CMake 4.4'
+    prints 'cmake version 4.4.0'
+}
+
 an_old_jdk_is_passed_over() {
     local version
     for version in 24.0.2 25; do
@@ -289,6 +337,7 @@ main() {
     another_bazel_is_passed_over
     a_release_refuses_an_early_go
     missing_packages_are_named_at_once
+    old_tools_are_replaced_only_with_micromamba
     an_old_jdk_is_passed_over
     the_workflows_run_every_job
     : >"$work/ci/lib/packages.txt"

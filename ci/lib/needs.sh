@@ -5,7 +5,7 @@
 go=1.27.5
 
 # Each file of ci/lib/system defines these names. Bash takes OSTYPE from the environment, which lets tests choose a file.
-# - for needs: install_packages, update_lists, use_own_go, offers_jdk, jdk_homes, $GSON_JAR and $python
+# - for needs: prepare_packages, install_packages, use_own_go, use_own_tools, jdk_homes, $GSON_JAR and $python
 # - for kit.sh: for_target, run_kit, write_java_starter, $kit, $exe and $cmake_options
 case $OSTYPE in
     linux*) source "$root/ci/lib/system/linux.sh" ;;
@@ -26,9 +26,15 @@ at_least() { printf '%s\n' "$1" "$("${@:2}" | grep -oEm 1 '[0-9]+(\.[0-9]+)+')" 
 missing_packages() {
     local package use check
     while read -r package use check; do
-        [[ " $* " == *" $use "* ]] || continue
+        use=" ($use) "
+        [[ " $* " =~ $use ]] || continue
         (eval "$check") &>/dev/null </dev/null || echo "$package"
     done < <(grep -v '^#' "$root/ci/lib/packages.txt")
+}
+
+# python_is_whole reports whether Python has pip's installer and the headers, which distributions pack separately.
+python_is_whole() {
+    test -e "$("$python" -c 'import ensurepip, sysconfig; print(sysconfig.get_path("include"))')/Python.h"
 }
 
 # go_builds FOLDER...: reports whether the Go on the PATH is new enough for the
@@ -40,7 +46,7 @@ go_builds() {
     done
 }
 
-# find_jdk looks for JDK 25 or later in JAVA_HOME, the PATH and the system's folders. It exports
+# find_jdk looks for JDK 25 or later in JAVA_HOME, the PATH, the system's folders and build/tools. It exports
 # JAVA_HOME and puts the JDK first on the PATH, or returns 1.
 find_jdk() {
     local home
@@ -102,17 +108,17 @@ needs() {
     [[ " $* " != *' bare '* || $(id -u) -eq 0 ]] || die 'needs root, for a bare system or the faults of a cluster'
     [[ " $* " != *' bench '* && " $* " != *' cluster '* ]] || modules+=(ci/suites/bench) # it may need a newer Go
     go_builds "${modules[@]}" 2>/dev/null || use_own_go
-    [[ " $* " != *' venv '* ]] || cmp -s <(venv_contents 2>/dev/null) "$build/venv/contents" || lacks_venv=yes
     [[ " $* " != *' java '* ]] || find_jdk || lacks_jdk=yes
     if [[ " $* " == *' kit '* ]] && ([[ $lacks_jdk ]] || find_jdk); then uses+=(gson); fi
     [[ " $* " != *' wine '* ]] || uses+=(mingw gson)
     lines packages < <(missing_packages "${uses[@]}")
+    [[ ${#packages[@]} -eq 0 ]] || use_own_tools "${packages[@]}"
+    [[ ${#packages[@]} -eq 0 ]] || lines packages < <(missing_packages "${uses[@]}")
+    [[ " $* " != *' venv '* ]] || cmp -s <(venv_contents 2>/dev/null) "$build/venv/contents" || lacks_venv=yes
     [[ ${#packages[@]} -gt 0 || $lacks_go || $lacks_venv ]] || return 0
 
     {
-        [[ ${#packages[@]} -eq 0 ]] || update_lists
-        [[ -z $lacks_jdk ]] || offers_jdk ||
-            die 'Java needs JDK 25 or later, and apt-get offers none here. Install one, set JAVA_HOME, then start again'
+        [[ ${#packages[@]} -eq 0 ]] || prepare_packages "${packages[@]}"
         echo 'This machine lacks:'
         [[ -z $lacks_go ]] || echo "  Go $go, for build/tools (70 MB)"
         [[ -z $lacks_venv ]] || echo '  Python packages, for build/venv (40 MB)'

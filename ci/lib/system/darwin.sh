@@ -20,11 +20,11 @@ install_command() {
     case $1 in
         gcc | g++ | libc6-dev) echo 'xcode-select --install' ;;
         golang) echo 'brew install go' ;;
-        python3*) echo 'brew install python' ;;
+        python=*) echo 'brew install python' ;;
         ninja-build) echo 'brew install ninja' ;;
         nlohmann-json3-dev) echo 'brew install nlohmann-json' ;;
-        openjdk-*) echo 'brew install openjdk' ;;
+        openjdk=*) echo 'brew install openjdk' ;;
         libgoogle-gson-java) printf '%s\n' 'brew install maven' "$get_gson" ;;
-        *) echo "brew install $1" ;;
+        *) echo "brew install ${1%=*}" ;;
     esac
 }

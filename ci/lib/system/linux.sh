@@ -1,6 +1,7 @@
-# Linux: installs what the machine lacks from Debian. ci/lib/needs.sh lists the names that each system defines.
+# Linux: installs what the machine lacks. ci/lib/needs.sh lists the names that each system defines.
 # shellcheck shell=bash disable=SC2034,SC2154
 source "$root/ci/lib/system/unix.sh"
+source "$root/ci/lib/system/tools.sh"
 source "$root/ci/lib/system/wine.sh"
 
 # The adapter for Java reads JSON with Gson.
@@ -38,9 +39,8 @@ jdk_homes() {
     while read -r javac; do
         [[ ! -x $javac ]] || dirname "$(dirname "$(readlink -f "$javac")")"
     done < <(printf '%s\n' "${JAVA_HOME:+$JAVA_HOME/bin/javac}" "$(type -aP javac)" /usr/lib/jvm/*/bin/javac)
+    ! has_own_tool openjdk=25 || echo "$(tool_folder openjdk=25)/lib/jvm"
 }
-
-offers_jdk() { [[ $(download_size "$(missing_packages java)") ]]; }
 
 # debian COMMAND...: apt-get, which waits while another checkout, or the machine
 # itself, installs packages.
@@ -61,13 +61,37 @@ update_lists() {
     step 'apt-get update' debian update || true # older lists may be good enough
 }
 
-# install_packages PACKAGE...: prints the names of the packages and installs them, which
-# only root can do.
+# prepare_packages PACKAGE...: ends the command if it cannot install the tools among these packages.
+prepare_packages() {
+    local debian tools
+    split_packages "$@"
+    [[ ${#tools[@]} -eq 0 ]] || can_install_tools "${tools[@]}" || die "needs $(tool_names "${tools[@]}"), or later versions.
+Install them, or put micromamba on the PATH, with which this command installs them into build/tools. Then start again."
+    [[ ${#debian[@]} -eq 0 ]] || update_lists
+}
+
+# split_packages PACKAGE...: sets the caller's arrays debian and tools.
+split_packages() {
+    lines debian < <(printf '%s\n' "$@" | grep -v =)
+    lines tools < <(printf '%s\n' "$@" | grep =)
+}
+
+# install_packages PACKAGE...: prints the names of the packages and installs them. Only root can install Debian's.
 install_packages() {
+    local debian tools tool
+    split_packages "$@"
+    [[ ${#tools[@]} -eq 0 ]] || echo "  $(tool_names "${tools[@]}"), for build/tools"
+    [[ ${#debian[@]} -eq 0 ]] || install_from_debian "${debian[@]}"
+    for tool in "${tools[@]}"; do
+        step "$(tool_names "$tool")" install_tool "$tool"
+        use_own_tools "$tool"
+    done
+}
+
+install_from_debian() { # PACKAGE...
     echo "  Debian packages$(download_size "$@"): $*"
     command -v apt-get >/dev/null || die 'there is no apt-get. Install what these packages contain, then start again'
     [[ $(id -u) -eq 0 ]] || die "only root can install packages. As root, run this, then start again:
-  apt-get update && apt-get install -y --no-install-recommends $*
-If they are installed, an older version comes first on the PATH."
+  apt-get update && apt-get install -y --no-install-recommends $*"
     step 'Debian packages' debian install "$@"
 }

@@ -7,9 +7,9 @@ get_gson='mvn dependency:copy -Dartifact=com.google.code.gson:gson:2.15.0 -Doutp
 
 use_own_go() { uses+=(golang); }
 
-offers_jdk() { true; }
+use_own_tools() { true; }
 
-update_lists() { true; }
+prepare_packages() { true; }
 
 install_packages() {
     local package

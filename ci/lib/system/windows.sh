@@ -21,8 +21,8 @@ install_command() {
     local pacman='C:/msys64/usr/bin/pacman -S --needed mingw-w64-ucrt-x86_64'
     case $1 in
         golang) echo 'winget install GoLang.Go' ;;
-        python3*) echo 'winget install Python.Python.3.13' ;;
-        openjdk-*) echo 'winget install EclipseAdoptium.Temurin.25.JDK' ;;
+        python=*) echo "winget install Python.Python.${1#*=}" ;;
+        openjdk=*) echo "winget install EclipseAdoptium.Temurin.${1#*=}.JDK" ;;
         libgoogle-gson-java) echo "$get_gson  # needs Maven; or set GSON_JAR to a jar of Gson" ;;
         *)
             echo 'winget install MSYS2.MSYS2  # and add C:/msys64/ucrt64/bin to the PATH'
@@ -30,7 +30,7 @@ install_command() {
                 g++ | libc6-dev) echo "$pacman-gcc" ;;
                 ninja-build) echo "$pacman-ninja" ;;
                 nlohmann-json3-dev) echo "$pacman-nlohmann-json" ;;
-                *) echo "$pacman-$1" ;;
+                *) echo "$pacman-${1%=*}" ;;
             esac
             ;;
     esac
