@@ -56,6 +56,13 @@ accelerator() {
     cksum "${inputs[@]}" >"$build/$file.hashes"
 }
 
+# java_release prints the version that the classes are compiled for. Under Wine, the JDK may be older than we require.
+java_release() {
+    local version=25
+    [[ ! $exe || $OSTYPE != linux* ]] || version=$(jdk_version "$wine_jdk")
+    echo $((version < 25 ? version : 25))
+}
+
 # java_adapter compiles the binding and its adapter if they have changed, and writes the file
 # that starts them. Without a JDK it removes that file, and conform leaves Java out.
 java_adapter() {
@@ -64,12 +71,12 @@ java_adapter() {
     mkdir -p "$kit/bin"
     cd "$root"
     lines sources < <(find bindings/java/src/main/java/io conformance/adapters/java -name '*.java' | sort)
-    hashes=$(cksum "${sources[@]}" "$GSON_JAR")
+    hashes=$(java_release && cksum "${sources[@]}" "$GSON_JAR")
     if [[ $hashes != "$(cat "$classes/hashes" 2>/dev/null)" ]]; then
         rm -rf "$classes"
         # Exempt: the jar of Gson is not ours (path, classfile).
-        javac -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC --release 25 -Xlint:all,-restricted,-path,-classfile -Werror \
-            -cp "$GSON_JAR" -d "$classes" "${sources[@]}"
+        javac -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC --release "$(java_release)" \
+            -Xlint:all,-restricted,-path,-classfile -Werror -cp "$GSON_JAR" -d "$classes" "${sources[@]}"
         echo "$hashes" >"$classes/hashes"
     fi
     # -Xlog keeps warnings of the JVM out of the protocol. The -XX options make short runs faster.

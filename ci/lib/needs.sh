@@ -46,13 +46,15 @@ go_builds() {
     done
 }
 
+jdk_version() { sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$1/release" 2>/dev/null; } # HOME
+
 # find_jdk looks for JDK 25 or later in JAVA_HOME, the PATH, the system's folders and build/tools. It exports
 # JAVA_HOME and puts the JDK first on the PATH, or returns 1.
 find_jdk() {
     local home
     while read -r home; do
         [[ -x $home/bin/javac ]] || continue
-        [[ $(sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$home/release" 2>/dev/null) -ge 25 ]] || continue
+        [[ $(jdk_version "$home") -ge 25 ]] || continue
         export JAVA_HOME=$home PATH=$home/bin:${PATH#"$home/bin:"}
         return 0
     done < <(jdk_homes)

@@ -37,6 +37,7 @@ install_tool() { # TOOL
         rm -rf "$folder"
         case $1 in
             gcc=*) install_gcc "$folder" "${1#*=}" ;;
+            openjdk=*) install_jdk "$folder" "$1" ;;
             maven=*) install_maven "$folder" ;;
             *) create_environment "$folder" "$1" ;;
         esac
@@ -60,6 +61,18 @@ install_gcc() {
             install /dev/stdin "$1/bin/${name%:*}"
     done
     ln -s "$1"/bin/*-conda-linux-gnu-gcov "$1/bin/gcov"
+}
+
+# install_jdk FOLDER PACKAGE: like Debian's JDK, it trusts the certificates that a network has added to the machine.
+install_jdk() {
+    local certificate store=$1/lib/jvm/lib/security/cacerts
+    create_environment "$1" "$2"
+    cp "$store" "$store.copy" # otherwise keytool would change micromamba's cache, through a hard link
+    mv "$store.copy" "$store"
+    for certificate in /usr/local/share/ca-certificates/*.crt; do
+        [[ ! -e $certificate ]] ||
+            "$1/lib/jvm/bin/keytool" -importcert -cacerts -storepass changeit -noprompt -alias "$certificate" -file "$certificate"
+    done
 }
 
 # install_maven FOLDER: lets Debian's Maven fetch the new one, because conda-forge has only older versions.

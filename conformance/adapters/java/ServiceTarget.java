@@ -38,7 +38,7 @@ abstract class ServiceTarget extends GateTarget {
     /** The arguments of the handler or listener that follows a rule. For a batch, argument is the batch. */
     private record Scope(HeldRecord record, Object argument) {}
 
-    private static final ScopedValue<Scope> SCOPE = ScopedValue.newInstance();
+    private static final ThreadLocal<Scope> SCOPE = new ThreadLocal<>();
     private static final JsonElement DEFAULT_BATCHES = JsonParser.parseString("[64, 0]");
     private static final List<String> RESULTS =
             List.of("false full other error future false_future failed_future cancelled_future futures failed_futures"
@@ -424,9 +424,12 @@ abstract class ServiceTarget extends GateTarget {
     }
 
     private void follow(JsonObject rule, Scope scope, String failure) {
+        Scope outer = SCOPE.get();
+        SCOPE.set(scope);
         if (rule.has("do")) {
-            ScopedValue.where(SCOPE, scope).run(() -> Calls.inTurn(this, rule.get("do")));
+            Calls.inTurn(this, rule.get("do"));
         }
+        SCOPE.set(outer);
         if (Rules.ends(rule, "throw")) {
             throw new Failure(failure);
         }
