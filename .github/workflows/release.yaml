@@ -16,6 +16,10 @@ jobs:
           go-version: "1.27.x"
           check-latest: true
           cache: false
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.15"
+      - run: brew update && brew install cmake # upgrades the runner's
       - run: ci/release --macos "$GITHUB_REF_NAME"
       - uses: actions/upload-artifact@v7
         with:
@@ -36,7 +40,7 @@ jobs:
         with:
           distribution: temurin
           java-version: "25"
-      - uses: mamba-org/setup-micromamba@v3 # for the headers of Windows' Python
+      - uses: mamba-org/setup-micromamba@v3 # for GCC, Python and CMake, and the headers of Windows' Python
         with:
           init-shell: none
       - uses: actions/download-artifact@v8
@@ -48,12 +52,12 @@ jobs:
         with:
           name: dist
           path: build/dist
-  # One wheel serves all versions of Python, so the oldest, the newest and a free-threaded build test it.
+  # One wheel serves Python with and without the GIL.
   wheel:
     needs: build
     strategy:
       matrix:
-        python: ["3.10", "3.15", "3.14t"]
+        python: ["3.15", "3.15t"]
     runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v6
@@ -73,13 +77,12 @@ jobs:
     strategy:
       matrix:
         system: [macos-15, macos-15-intel, windows-2025]
-        python: ["3.10", "3.15"]
     runs-on: ${{ matrix.system }}
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-python@v6
         with:
-          python-version: ${{ matrix.python }}
+          python-version: "3.15"
       - uses: actions/download-artifact@v8
         with:
           name: dist

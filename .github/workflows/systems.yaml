@@ -19,11 +19,12 @@ jobs:
       - uses: actions/checkout@v6
       - name: Tools of Homebrew
         if: runner.os == 'macOS'
-        run: brew install googletest ninja nlohmann-json
+        run: brew update && brew install cmake googletest ninja nlohmann-json
       - name: Tools of MSYS2
         if: runner.os == 'Windows'
         run: |
-          C:/msys64/usr/bin/pacman -S --noconfirm --needed mingw-w64-ucrt-x86_64-{gcc,cmake,ninja,nlohmann-json,gtest}
+          C:/msys64/usr/bin/pacman -Syu --noconfirm || true # may end after it has upgraded MSYS2 itself
+          C:/msys64/usr/bin/pacman -Syu --noconfirm --needed mingw-w64-ucrt-x86_64-{gcc,cmake,ninja,nlohmann-json,gtest}
           printf '%s\n' 'C:\msys64\ucrt64\bin' >>"$GITHUB_PATH"
           echo "BASH_ENV=$PWD/ci/lib/system/windows_path.sh" >>"$GITHUB_ENV" # each later step sources it
       - uses: actions/setup-go@v6
@@ -72,4 +73,7 @@ jobs:
 
       - name: Java
         if: matrix.part == 'java'
-        run: mvn -B --file bindings/java -Dmaven.javadoc.skip verify
+        run: | # the runner's Maven may be too old
+          mvn -B -q dependency:copy -Dartifact=org.apache.maven:apache-maven:3.10.3:tar.gz:bin -DoutputDirectory=build/tools
+          tar -xf build/tools/apache-maven-*.tar.gz -C build/tools
+          build/tools/apache-maven-*/bin/mvn -B --file bindings/java -Dmaven.javadoc.skip verify

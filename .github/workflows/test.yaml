@@ -34,7 +34,7 @@ jobs:
         with:
           distribution: temurin
           java-version: "25"
-      - uses: mamba-org/setup-micromamba@v3 # for the linters, Bazel, and Windows' Python and JDK
+      - uses: mamba-org/setup-micromamba@v3 # for the tools that Debian lacks or has only in older versions
         with:
           init-shell: none
       # Each run saves a new cache, because GitHub never updates one. ~/.cache has the builds of Go and Bazel.
