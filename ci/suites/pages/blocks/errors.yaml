@@ -25,7 +25,7 @@ broker/docs/install.md:
     - |
       PKG_CONFIG_PATH= pkg-config --cflags eventbroker
     - |
-      program | c++ -std=c++17 -x c++ -
+      program | c++ -std=c++23 -x c++ -
     - |
       program | cpp -L. -leventbroker
     - |
