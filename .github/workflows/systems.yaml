@@ -76,4 +76,4 @@ jobs:
         run: | # the runner's Maven may be too old
           mvn -B -q dependency:copy -Dartifact=org.apache.maven:apache-maven:3.10.3:tar.gz:bin -DoutputDirectory=build/tools
           tar -xf build/tools/apache-maven-*.tar.gz -C build/tools
-          build/tools/apache-maven-*/bin/mvn -B --file bindings/java -Dmaven.javadoc.skip verify
+          build/tools/apache-maven-3.10.3/bin/mvn -B --file bindings/java -Dmaven.javadoc.skip verify

@@ -33,7 +33,7 @@ enter_java_example() {
     unset EVENTBROKER_LIBRARY LD_LIBRARY_PATH
     folder=$(mktemp -d)
     trap 'rm -rf "$folder"' EXIT # runs at the end of the step, which is a subshell
-    cp -r "$root/bindings/java/examples/$1" "$folder/"
+    cp -R "$root/bindings/java/examples/$1" "$folder/"
     cd "$folder/$1" || return
 }
 

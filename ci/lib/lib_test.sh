@@ -322,7 +322,7 @@ main() {
     trap 'rm -rf "$work"' EXIT
     checkout=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
     mkdir "$work/bin" "$work/ci"
-    find "$checkout/ci" -mindepth 1 -maxdepth 1 ! -name suites -exec cp -r {} "$work/ci" \;
+    find "$checkout/ci" -mindepth 1 -maxdepth 1 ! -name suites -exec cp -R {} "$work/ci" \;
     install -D -t "$work/ci/suites/released" "$checkout/ci/suites/released/releases.txt"
     cp "$checkout/go.mod" "$work"
     printf '#!/bin/sh\necho 1000\n' >"$work/bin/id"

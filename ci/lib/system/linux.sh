@@ -72,8 +72,8 @@ Install them, or put micromamba on the PATH, with which this command installs th
 
 # split_packages PACKAGE...: sets the caller's arrays debian and tools.
 split_packages() {
-    lines debian < <(printf '%s\n' "$@" | grep -v =)
-    lines tools < <(printf '%s\n' "$@" | grep =)
+    lines debian < <(printf '%s\n' "$@" | grep -v '=')
+    lines tools < <(printf '%s\n' "$@" | grep '=')
 }
 
 # install_packages PACKAGE...: prints the names of the packages and installs them. Only root can install Debian's.
