@@ -57,7 +57,7 @@ is_refused() {
 
 other_systems_are_refused() {
     is_refused 'this is FreeBSD' cmake -S "$binding" -B "$work/bsd" -DCMAKE_SYSTEM_NAME=FreeBSD
-    is_refused 'this is Windows on ARM64' configure "$binding" arm -DCMAKE_SYSTEM_PROCESSOR=ARM64
+    is_refused 'this is Windows on aarch64' configure "$binding" arm -DCMAKE_C_FLAGS=-D__aarch64__
     is_refused 'is for Windows; the project is for Linux' cmake -S "$here/c" -B "$work/linux" -DCMAKE_PREFIX_PATH="$moved"
     is_refused 'is for Windows; the project is for Linux' cmake -S "$here/cpp" -B "$work/linux archive" -DSOURCE="$moved"
 }
