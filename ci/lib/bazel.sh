@@ -36,26 +36,38 @@ stand_in() {
 
 # write_stand_ins replaces repositories that Bazel and rules_go load, but that no target of this project uses.
 write_stand_ins() {
+    stand_in package_metadata providers/package_metadata_info.bzl 'PackageMetadataInfo = provider()'
     stand_in rules_shell shell/sh_test.bzl 'sh_test = native.sh_test'
     stand_in rules_python python/defs.bzl 'py_binary = native.py_binary' 'py_library = native.py_library' 'py_test = native.py_test'
     stand_in remote_coverage_tools BUILD 'package(default_visibility = ["//visibility:public"])' \
         'filegroup(name = "coverage_report_generator")'
 }
 
-# override REPOSITORY FOLDER: prints the option that takes the repository from the folder.
-override() { echo "common '--override_repository=$1=$2'"; }
+# copy_older_rules takes the rules of Debian and of Bazel itself, and adds what rules_go needs of later versions: an
+# attribute that Bazel 7 ignores, two platforms, and names for what Bazel 7 has built in.
+copy_older_rules() {
+    local copies=$rules/stand-ins installed
+    cp -rL /usr/share/bazel/tools/skylib "$copies/bazel_skylib"
+    sed -i -e 's/ = rule($/ = _scoped_rule(/' \
+        -e '/^BuildSettingInfo = /i _scoped_rule = lambda attrs = {}, **rest: rule(attrs = attrs | {"scope": attr.string()}, **rest)' \
+        "$copies/bazel_skylib/rules/common_settings.bzl"
+    installed=$(run_bazel info install_base)
+    cp -rL --no-preserve=mode "$installed/platforms" "$copies/platforms"
+    echo 'constraint_value(name = "aix", constraint_setting = ":os")' >>"$copies/platforms/os/BUILD"
+    echo 'constraint_value(name = "loongarch64", constraint_setting = ":cpu")' >>"$copies/platforms/cpu/BUILD"
+    cp -rL /usr/share/bazel/rules/cc "$copies/rules_cc"
+    stand_in rules_cc cc/find_cc_toolchain.bzl \
+        'load("@bazel_tools//tools/cpp:toolchain_utils.bzl", "find_cpp_toolchain")' 'find_cc_toolchain = find_cpp_toolchain'
+    stand_in rules_cc cc/common/built_in.bzl 'common = cc_common' 'info = CcInfo'
+    stand_in rules_cc cc/common/cc_common.bzl 'load(":built_in.bzl", "common")' 'cc_common = common'
+    stand_in rules_cc cc/common/cc_info.bzl 'load(":built_in.bzl", "info")' 'CcInfo = info'
+}
 
 # write_bazelrc prints the options that ci/bazel adds to the project's .bazelrc.
 write_bazelrc() {
-    local folder action
+    local action
     echo 'startup --host_jvm_args=-XX:TieredStopAtLevel=1' # the optimizing compiler does not pay off in minutes
     echo 'common --experimental_repository_disable_download'
-    override io_bazel_rules_go "$(go list -m -f '{{.Dir}}' github.com/bazelbuild/rules_go)"
-    override bazel_skylib /usr/share/bazel/tools/skylib
-    override rules_cc /usr/share/bazel/rules/cc
-    for folder in "$rules"/stand-ins/*; do
-        override "${folder##*/}" "$folder"
-    done
     # Only Go's standard library is worth the time that the cache takes. It takes minutes to
     # build, so all checkouts share it, as they share Go's own cache.
     echo "build '--disk_cache=${XDG_CACHE_HOME:-$HOME/.cache}/eventbroker/bazel'"
@@ -69,12 +81,14 @@ write_bazelrc() {
 }
 
 prepare_rules() {
-    local installed
+    local folder
     rm -rf "$rules"
     write_stand_ins
     write_bazelrc >"$rules/bazelrc"
-    installed=$(run_bazel info install_base) # Bazel comes with the platforms, but rules_go would download them
-    override platforms "$installed/platforms" >>"$rules/bazelrc"
+    copy_older_rules
+    for folder in "$rules"/stand-ins/*; do
+        echo "common '--override_repository=${folder##*/}=$folder'"
+    done >>"$rules/bazelrc"
 }
 
 run_bazel() { "${bazel[@]}" --nosystem_rc --nohome_rc --bazelrc="$rules/bazelrc" "$@"; }

@@ -2,16 +2,19 @@
 # shellcheck shell=bash
 source "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 
-gazelle=$build/tools/gazelle-v0.42.0/gazelle
+gazelle=$build/tools/gazelle-v0.55.0/gazelle
 
-# build_gazelle uses the network only if Gazelle was never downloaded. `go install`
-# would always ask for newer versions.
-build_gazelle() {
+# build_gazelle uses the network only if Gazelle was never downloaded. It needs a module of its own, because Gazelle
+# does not compile with the version of its v2 that it requires.
+build_gazelle() (
     [[ ! -x $gazelle ]] || return 0
     compile_once
-    GOPROXY=file://$(go env GOMODCACHE)/cache/download,$(go env GOPROXY) GOBIN=$(dirname "$gazelle") \
-        go install github.com/bazelbuild/bazel-gazelle/cmd/gazelle@v0.42.0
-}
+    mkdir -p "${gazelle%/*}"
+    cd "${gazelle%/*}"
+    printf '%s\n' 'module gazelle' 'go 1.27' 'require github.com/bazelbuild/bazel-gazelle v0.55.0' \
+        'require github.com/bazel-contrib/bazel-gazelle/v2 v2.0.0-beta.3' >go.mod
+    go build -mod=mod github.com/bazelbuild/bazel-gazelle/cmd/gazelle
+)
 
 # repository_name MODULE: prints org_golang_x_sys for golang.org/x/sys.
 repository_name() {

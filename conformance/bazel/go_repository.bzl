@@ -15,9 +15,9 @@ go_library(
 )
 """
 
-def _run_go(ctx, args):
+def _run_go(ctx, go, args):
     # In the main module, go chooses the versions of go.mod, and checks the hashes in go.sum.
-    done = ctx.execute([ctx.path(Label("@go_sdk//:bin/go"))] + args, working_directory = str(ctx.path(Label("//:go.mod")).dirname))
+    done = ctx.execute([go] + args, working_directory = str(ctx.path(Label("//:go.mod")).dirname))
     if not done.stdout.strip():
         fail("go {}: {}".format(" ".join(args), done.stderr))
     return done.stdout
@@ -44,17 +44,22 @@ def _label(importpath, modules, own):
             return "{}//{}:{}".format(repository, importpath[len(module) + 1:], _target_name(importpath))
     return None
 
-def _go_repository_impl(ctx):
-    own = ctx.attr.importpath
-    download = json.decode(_run_go(ctx, ["mod", "download", "-json", own]))
+def copy_module(ctx, go, module):
+    """Fills the repository with the files of a module in go.mod."""
+    ctx.watch(Label("//:go.mod"))
+    download = json.decode(_run_go(ctx, go, ["mod", "download", "-json", module]))
     if download.get("Error"):
-        fail("{}: {}".format(own, download["Error"]))
+        fail("{}: {}".format(module, download["Error"]))
     done = ctx.execute(["cp", "-r", "--no-preserve=mode", download["Dir"] + "/.", "."])
     if done.return_code:
-        fail("copying {}: {}".format(own, done.stderr))
+        fail("copying {}: {}".format(module, done.stderr))
 
+def _go_repository_impl(ctx):
+    own = ctx.attr.importpath
+    go = ctx.path(Label("@go_sdk//:bin/go"))
+    copy_module(ctx, go, own)
     modules = [line.split(" ")[0].strip() for line in ctx.read(Label("//:go.mod")).split("\n") if line.startswith("\t")]
-    for line in _run_go(ctx, ["list", "-e", "-f", _PACKAGE, own + "/..."]).strip().split("\n"):
+    for line in _run_go(ctx, go, ["list", "-e", "-f", _PACKAGE, own + "/..."]).strip().split("\n"):
         importpath, sources, assembler, embedded, imports = line.split(";")
         labels = [_label(path, modules, own) for path in _split(imports)]
         ctx.file("." + importpath[len(own):] + "/BUILD.bazel", _BUILD.format(

@@ -1,13 +1,20 @@
 """The rules for Go, which the other macros load."""
 
-load("@bazel_tools//tools/build_defs/repo:http.bzl", "http_archive")
+load(":go_repository.bzl", "copy_module")
+
+def _rules_go_impl(ctx):
+    # As rules_go finds the host's Go. @go_sdk cannot serve, because rules_go defines it.
+    root = ctx.getenv("GOROOT")
+    go = ctx.path(root + "/bin/go") if root else ctx.which("go")
+    if not go:
+        fail("go is missing; install Go 1.27 or later (https://go.dev/doc/install)")
+    copy_module(ctx, go, "github.com/bazelbuild/rules_go")
+    script = "go/private/rules/binary_wrapper.sh"
+    ctx.file(script, ctx.read(script, watch = "no"), executable = True, legacy_utf8 = False)  # a module keeps no modes
+
+_rules_go = repository_rule(_rules_go_impl, doc = "rules_go, with the version in go.mod and the hash in go.sum.")
 
 def eventbroker_rules():
     """Adds rules_go, unless the workspace has it."""
     if "io_bazel_rules_go" not in native.existing_rules():
-        # As in go.mod, from where the test of the corpus has it without Bazel.
-        http_archive(
-            name = "io_bazel_rules_go",
-            sha256 = "a729c8ed2447c90fe140077689079ca0acfb7580ec41637f312d650ce9d93d96",
-            urls = ["https://github.com/bazelbuild/rules_go/releases/download/v0.57.0/rules_go-v0.57.0.zip"],
-        )
+        _rules_go(name = "io_bazel_rules_go")
