@@ -29,6 +29,7 @@ windows_go_tests() {
 
 # wine_cmake FOLDER SOURCE: runs the tests of C or C++. Requires `needs test`, for the sources of GoogleTest.
 wine_cmake() {
+    local -x LDFLAGS=-Wl,--allow-multiple-definition # use_wine says why
     for_target with_cmake "windows/$1" "$2" windows/lib --no-warn-unused-cli -DCMAKE_SYSTEM_NAME=Windows \
         -DCMAKE_CROSSCOMPILING_EMULATOR="$root/ci/wine" -DEVENTBROKER_GTEST_DIR=/usr/src/googletest
 }

@@ -49,7 +49,8 @@ use_wine() {
     export WINEPATH="Z:$wine_python;Z:$wine_jdk/bin" WINE_SECONDS=${WINE_SECONDS:-3600}
     WINEPATH=${WINEPATH//\//\\}
     trap '"$root/ci/wine" --stop' EXIT
-    cmake_options+=(-DCMAKE_SYSTEM_NAME=Windows)
+    # In C++23, MinGW's GCC 12 defines type_info::operator==, which its static library has, too.
+    cmake_options+=(-DCMAKE_SYSTEM_NAME=Windows '-DCMAKE_EXE_LINKER_FLAGS=-static -Wl,--allow-multiple-definition')
 
     for_target() {
         GOOS=windows GOARCH=amd64 CC=x86_64-w64-mingw32-gcc CXX=x86_64-w64-mingw32-g++ WINDOWS_PYTHON=$wine_python "$@"
