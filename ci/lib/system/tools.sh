@@ -45,7 +45,12 @@ install_tool() { # TOOL
     } 9>"$folder.lock"
 }
 
-create_environment() { micromamba create --yes --quiet --prefix "$1" --override-channels --channel conda-forge "$2"; } # FOLDER PACKAGE
+# create_environment FOLDER PACKAGE: its OpenSSL trusts what the machine trusts, because some networks add certificates.
+create_environment() {
+    local certificates=/etc/ssl/certs/ca-certificates.crt
+    micromamba create --yes --quiet --prefix "$1" --override-channels --channel conda-forge "$2"
+    [[ ! -d $1/ssl || ! -e $certificates ]] || ln -sf $certificates "$1/ssl/cert.pem"
+}
 
 # install_gcc FOLDER VERSION: the compiler uses the machine's headers and libraries, and links its own libstdc++.
 install_gcc() {
