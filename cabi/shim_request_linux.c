@@ -53,6 +53,8 @@ static void answer(struct request *request) {
     request->status = request->stop(request->handle);
     request->cause = eb_last_cause();
     request->message_len = request->status < 0 ? eb_last_error(request->message, sizeof request->message) : 0;
+    if (__tsan_release != NULL) /* ThreadSanitizer sees memcpy, but not the atomic operations of this library */
+        __tsan_release(&request->message);
     if (__atomic_exchange_n(&request->state, ANSWERED, __ATOMIC_SEQ_CST) == ABANDONED)
         munmap(request, sizeof *request);
     else
@@ -87,6 +89,8 @@ static int64_t take_answer(struct request *request) {
         return EB_OK;
     const int64_t status = request->status;
     if (status < 0) {
+        if (__tsan_acquire != NULL)
+            __tsan_acquire(&request->message);
         shim_set_error(request->message, request->message_len);
         shim_set_cause(request->cause);
     }

@@ -50,6 +50,7 @@ static void leak(void) {
 static void undefined(void) {
     volatile int most = INT_MAX;
     most += (int)eb_event_publish(broker, S("t"), 0, S("x")) + 1;
+    (void)most;
 }
 
 /* Writes after the call, because the locks inside the library would otherwise order the two writes. */
