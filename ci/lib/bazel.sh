@@ -47,15 +47,15 @@ write_stand_ins() {
 # attribute that Bazel 7 ignores, two platforms, and names for what Bazel 7 has built in.
 copy_older_rules() {
     local copies=$rules/stand-ins installed
-    cp -rL /usr/share/bazel/tools/skylib "$copies/bazel_skylib"
+    cp -RL /usr/share/bazel/tools/skylib "$copies/bazel_skylib"
     sed -i -e 's/ = rule($/ = _scoped_rule(/' \
         -e '/^BuildSettingInfo = /i _scoped_rule = lambda attrs = {}, **rest: rule(attrs = attrs | {"scope": attr.string()}, **rest)' \
         "$copies/bazel_skylib/rules/common_settings.bzl"
     installed=$(run_bazel info install_base)
-    cp -rL --no-preserve=mode "$installed/platforms" "$copies/platforms"
+    cp -RL --no-preserve=mode "$installed/platforms" "$copies/platforms"
     echo 'constraint_value(name = "aix", constraint_setting = ":os")' >>"$copies/platforms/os/BUILD"
     echo 'constraint_value(name = "loongarch64", constraint_setting = ":cpu")' >>"$copies/platforms/cpu/BUILD"
-    cp -rL /usr/share/bazel/rules/cc "$copies/rules_cc"
+    cp -RL /usr/share/bazel/rules/cc "$copies/rules_cc"
     stand_in rules_cc cc/find_cc_toolchain.bzl \
         'load("@bazel_tools//tools/cpp:toolchain_utils.bzl", "find_cpp_toolchain")' 'find_cc_toolchain = find_cpp_toolchain'
     stand_in rules_cc cc/common/built_in.bzl 'common = cc_common' 'info = CcInfo'
