@@ -85,9 +85,11 @@ func (w *roomWait) stop(isCutShort bool) {
 		return
 	}
 	w.isOver = true
-	for _, cleanUp := range w.cleanUps {
-		cleanUp()
-	}
+	defer func() { // last, because these calls to a file or a cluster belong to the wait (SV-15)
+		for _, cleanUp := range w.cleanUps {
+			cleanUp()
+		}
+	}()
 	w.receipts, w.err = w.queuedSender.Stop()
 	if isCutShort && w.err != nil {
 		for _, h := range w.holds {

@@ -44,6 +44,14 @@ func TestServe_TheLimitLeavesOutWaitsForRoom(t *testing.T) {
 		"a short one": {func(ctx context.Context, b, _ *Broker) {
 			waitForRoom(ctx, b, "u", time.Second)
 		}, 11 * time.Second},
+		"just before its limit": {func(ctx context.Context, b, _ *Broker) {
+			time.Sleep(10*time.Second - time.Millisecond)
+			waitForRoom(ctx, b, "u", time.Hour+50*time.Millisecond)
+		}, time.Hour + 10050*time.Millisecond},
+		"of a sender whose result it never takes": {func(_ context.Context, b, _ *Broker) {
+			_, _ = b.StartSend("u", "y", SendOptions{}, Forever)
+			time.AfterFunc(time.Hour, func() { _, _ = b.DeleteTopic("u") })
+		}, time.Hour + 11*time.Second},
 		"one after another": {func(ctx context.Context, b, _ *Broker) {
 			for range 3 {
 				time.Sleep(3 * time.Second)

@@ -2,7 +2,8 @@ package service
 
 import (
 	"log/slog"
-	"slices"
+	"maps"
+	"sync"
 	"time"
 )
 
@@ -10,77 +11,119 @@ import (
 // would fail healthy records, and each retry would send its results again, which keeps that stage full. In its own
 // topic, the handler may wait for itself, so there the time runs on.
 
-// A roomPause is a time in which a handler has sends that wait for room.
-type roomPause struct {
-	waits     []*RoomWait
-	countedTo time.Duration // the handler has got back the time until then, by state.now
-	logAt     time.Duration // when the pause is logged (SV-17); 0 after that
+// resultGrace is how long a pause lasts after the end of a wait, unless the handler takes the result sooner. A handler
+// that has started a sender may hang without asking for the result.
+const resultGrace = time.Second
+
+// A roomClock has the time of a handler that has waited for room. It leaves Delivery.began alone, because the
+// prefetcher and the log need the real duration. The state's lock guards it.
+type roomClock struct {
+	waits     map[*RoomWait]bool // the clock stands still while it has any
+	start     time.Duration      // the handler's beginning plus its pauses until countedTo, by state.now
+	countedTo time.Duration
+	logAt     time.Duration // when the present pause is logged (SV-17); 0 after that
 }
 
-// pause stops the time of the handlers of these deliveries, until the caller calls resume.
-func (l *limits) pause(held deliveries, w *RoomWait) (resume func()) {
-	heads := slices.DeleteFunc(slices.Clone(held), func(d *Delivery) bool { return !d.isHead() })
-	l.state.locked(func() {
-		now := l.state.now()
-		for _, d := range heads {
-			l.countPause(d, now)
-			if l.pauses[d] == nil {
-				l.pauses[d] = &roomPause{countedTo: now, logAt: now + slowAfter}
-			}
-			l.pauses[d].waits = append(l.pauses[d].waits, w)
-			if d.due > now+slowAfter {
-				l.setDue(d, now+slowAfter)
-			}
+// pause stops the time of the handler, until the caller calls the returned function.
+func (l *limits) pause(d *Delivery, w *RoomWait) func() {
+	st := l.state
+	st.mu.Lock()
+	defer st.mu.Unlock()
+	c := l.clocks[d]
+	if c == nil {
+		l.forgetClocks()
+		c = &roomClock{waits: map[*RoomWait]bool{}}
+		l.clocks[d] = c
+	}
+	now := st.now()
+	l.deadline(d, now) // counts the time until now
+	if len(c.waits) == 0 {
+		c.logAt = now + slowAfter
+		l.hasten(d, c.logAt)
+	}
+	c.waits[w] = true
+
+	resumed := make(chan struct{})
+	resume := sync.OnceFunc(func() {
+		close(resumed)
+		st.mu.Lock()
+		defer st.mu.Unlock()
+		due := l.deadline(d, st.now())
+		if delete(c.waits, w); len(c.waits) == 0 {
+			l.hasten(d, due)
 		}
 	})
-	return func() {
-		l.state.locked(func() {
-			for _, d := range heads {
-				if p := l.pauses[d]; p != nil {
-					p.waits = slices.DeleteFunc(p.waits, func(other *RoomWait) bool { return other == w })
-					l.countPause(d, l.state.now())
-				}
-			}
-		})
+	go func() {
+		select {
+		case <-resumed:
+			return
+		case <-w.Done:
+		}
+		select {
+		case <-resumed:
+		case <-time.After(resultGrace):
+			resume()
+		}
+	}()
+	return resume
+}
+
+// hasten makes the timer check the delivery by this time, unless it needs no check. The caller holds the lock.
+func (l *limits) hasten(d *Delivery, due time.Duration) {
+	if d.due > due {
+		l.setDue(d, due)
 	}
 }
 
-// countPause gives the handler back the time of its pause until now. It returns the pause if that goes on. The caller
-// holds the lock.
-func (l *limits) countPause(d *Delivery, now time.Duration) *roomPause {
-	p := l.pauses[d]
-	if p == nil {
-		return nil
-	}
-	d.began += now - max(p.countedTo, d.began) // on_error may have begun during the pause
-	p.countedTo = now
-	// A handler in C may hang without asking for the result of its send.
-	p.waits = slices.DeleteFunc(p.waits, (*RoomWait).isOver)
-	if len(p.waits) == 0 {
-		delete(l.pauses, d)
-		return nil
-	}
-	return p
+// forgetClocks removes the clocks of the handlers that have left held. The caller holds the lock.
+func (l *limits) forgetClocks() {
+	maps.DeleteFunc(l.clocks, func(d *Delivery, _ *roomClock) bool {
+		return d.handlerState == handlerEnded || d.handlerState == handlerOverdue
+	})
 }
 
-// postpone sets the next check of a handler that has time left because of pauses, and reports whether it has. The
-// caller holds the lock.
-func (l *limits) postpone(d *Delivery, now time.Duration) bool {
-	p := l.countPause(d, now)
-	due := d.began + l.limit
+// deadline returns when the handler reaches its limit if its time runs from now on. The caller holds the lock.
+func (l *limits) deadline(d *Delivery, now time.Duration) time.Duration {
+	c := l.clocks[d]
+	if c == nil {
+		return d.began + l.limit
+	}
+	c.start = max(c.start, d.began) // on_error begins anew, perhaps during a pause
+	if len(c.waits) > 0 {
+		c.start += now - max(c.countedTo, d.began)
+	}
+	c.countedTo = now
+	return c.start + l.limit
+}
+
+// postpone sets the next check of a handler that has time left, and reports whether it has. outages is the time that
+// the cluster has given back. The caller holds the lock.
+func (l *limits) postpone(d *Delivery, now, outages time.Duration) bool {
+	due := l.deadline(d, now) + outages
 	if due <= now {
 		return false
 	}
-	if p != nil {
-		due = max(due, now+retryInterval) // the rest of its time may be tiny
-		if p.logAt > now {
-			due = min(due, p.logAt)
-		} else if p.logAt != 0 {
-			p.logAt = 0
-			hint := slog.String("hint", "it waits for room in topic "+p.waits[0].Topic)
-			l.state.notices.add(Notice{Entry: l.reporter.describeRecord(slowMessage, &d.Record, hint)})
+	if c := l.clocks[d]; c != nil && len(c.waits) > 0 { // the end of the pause hastens the check
+		due = c.logAt
+		if due <= now {
+			l.logPause(d, c)
+			due = now + slowAfter
 		}
 	}
 	l.setDue(d, due)
 	return true
+}
+
+// logPause logs each pause once. The caller holds the lock.
+func (l *limits) logPause(d *Delivery, c *roomClock) {
+	if c.logAt == 0 {
+		return
+	}
+	c.logAt = 0
+	topic := ""
+	for w := range c.waits {
+		topic = max(topic, w.Topic) // any of them will do, but not by chance
+	}
+	hint := slog.String("hint", "it waits for room in topic "+topic)
+	l.state.notices.add(Notice{Entry: l.reporter.describeRecord(slowMessage, &d.Record, hint)})
 }

@@ -1,6 +1,7 @@
 package service
 
 import (
+	"context"
 	"testing"
 	"time"
 
@@ -114,6 +115,80 @@ func TestLimit_AnOverdueOnErrorNoLongerDelaysWaitIdle(t *testing.T) {
 		r.begin()
 		r.FailHandler(1, errFirst, "")
 		assert.Equal(t, errFirst, (<-r.startWaitIdle(t.Context(), Caller{})).failure.Err)
+	})
+}
+
+// waitForRoom lets the handler wait for room in another topic.
+func waitForRoom(d *Delivery) (end func()) { return (&RoomWait{Topic: "u"}).Begin(d.thread) }
+
+// SV-23, SV-30.
+func TestLimit_OnlyTheLimitLeavesOutAWaitForRoom(t *testing.T) {
+	withRig(t, Options{HandlerTimeout: time.Minute, Prefetch: 100}, func(t *testing.T, r rig) {
+		d := r.begin()
+		end := waitForRoom(d)
+		pass(30 * time.Second)
+		end()
+		p := &prefetcher{options: r.prefetcher.options, roundTrip: fakeRoundTrip}
+		p.measure(d, r.state.now())
+		assert.Zero(t, p.amount, "the records ahead would wait for this slow handler")
+
+		run, _ := beginRun(t.Context(), t, Caller{}, r.Service)
+		r.notices()
+		run.Stop()
+		assert.Equal(t, "30s", attribute(r.notices()[0].Entry, "running"))
+	})
+}
+
+// SV-15.
+func TestLimit_OnErrorHasOnlyItsOwnWaitsForRoom(t *testing.T) {
+	for name, failsAfter := range map[string]time.Duration{"in a wait": -time.Second, "after a wait": time.Second} {
+		withRig(t, Options{HandlerTimeout: 10 * time.Second, OnError: true}, func(t *testing.T, r rig) {
+			d := r.begin()
+			pass(5 * time.Second)
+			time.AfterFunc(30*time.Second, waitForRoom(d))
+			pass(30*time.Second + failsAfter)
+			r.FailHandler(1, errFirst, "")
+			pass(10*time.Second + max(-failsAfter, 0) - tick)
+			assert.Empty(t, r.logged(), name)
+			pass(tick)
+			assert.Equal(t, []string{"handler timed out"}, r.logged(), name)
+		})
+	}
+}
+
+func TestLimit_AWaitForRoomNeedsFewChecksAndLeavesNothing(t *testing.T) {
+	withRig(t, Options{HandlerTimeout: tick}, func(t *testing.T, r rig) {
+		end := waitForRoom(r.begin())
+		pass(time.Second)
+		r.state.locked(func() { assert.Equal(t, slowAfter, r.limits.firesAt) })
+		end()
+		r.Finish(1, Ack, "")
+		pass(tick)
+		r.state.locked(func() { assert.Empty(t, r.limits.clocks) })
+	})
+}
+
+// A pausedMember has had an outage of ten seconds.
+type pausedMember struct{ Member }
+
+func (pausedMember) Paused(context.Context, int, int64) (time.Duration, error) {
+	return 10 * time.Second, nil
+}
+
+// SV-15, SV-17, CL-06.
+func TestLimit_AWaitForRoomMayBeginInTheTimeThatAnOutageHasGivenBack(t *testing.T) {
+	withRig(t, Options{HandlerTimeout: time.Second}, func(t *testing.T, r rig) {
+		r.limits.member = pausedMember{r.m}
+		d := r.begin()
+		pass(10 * time.Second)
+		end := waitForRoom(d)
+		pass(time.Hour)
+		assert.Equal(t, []string{slowMessage}, r.logged())
+		end()
+		pass(time.Second - tick)
+		assert.Empty(t, r.logged())
+		pass(tick)
+		assert.Equal(t, []string{"handler timed out"}, r.logged())
 	})
 }
 

@@ -54,7 +54,9 @@ func (w *RoomWait) Begin(thread holder.Thread) (end func()) {
 		own := s.heldBy(thread)
 		held = append(held, own...)
 		if s.options.HandlerTimeout != 0 && !w.isInTopicOf(s.group) {
-			resumes = append(resumes, s.limits.pause(own, w))
+			for _, d := range heads(own) {
+				resumes = append(resumes, s.limits.pause(d, w))
+			}
 		}
 	}
 	roomWaits.Store(w, held)
