@@ -10,8 +10,8 @@ short_jvm=-XX:TieredStopAtLevel=1
 # maven waits for other jobs, because Maven does not lock its repository.
 maven() {
     mkdir -p "$build/tools"
-    MAVEN_OPTS="$short_jvm ${MAVEN_OPTS-}" flock --close "$build/tools/maven.lock" \
-        mvn --batch-mode --no-transfer-progress "$maven_repository" ${exe:+"-Dmaven.compiler.release=$(java_release)"} "$@"
+    MAVEN_OPTS="$short_jvm ${MAVEN_OPTS-}" flock --close "$build/tools/maven.lock" mvn --batch-mode \
+        --no-transfer-progress "$maven_repository" ${exe:+"-Dmaven.compiler.release=$(java_release)"} "$@"
 }
 
 # The first version of Gradle that runs on JDK 25 is 9.1.

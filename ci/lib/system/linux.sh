@@ -65,7 +65,8 @@ update_lists() {
 prepare_packages() {
     local debian tools
     split_packages "$@"
-    [[ ${#tools[@]} -eq 0 ]] || can_install_tools "${tools[@]}" || die "needs $(tool_names "${tools[@]}"), or later versions.
+    [[ ${#tools[@]} -eq 0 ]] || can_install_tools "${tools[@]}" ||
+        die "needs $(tool_names "${tools[@]}"), or later versions.
 Install them, or put micromamba on the PATH, with which this command installs them into build/tools. Then start again."
     [[ ${#debian[@]} -eq 0 ]] || update_lists
 }

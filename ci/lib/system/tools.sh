@@ -75,8 +75,8 @@ install_jdk() {
     cp "$store" "$store.copy" # otherwise keytool would change micromamba's cache, through a hard link
     mv "$store.copy" "$store"
     for certificate in /usr/local/share/ca-certificates/*.crt; do
-        [[ ! -e $certificate ]] ||
-            "$1/lib/jvm/bin/keytool" -importcert -cacerts -storepass changeit -noprompt -alias "$certificate" -file "$certificate"
+        [[ ! -e $certificate ]] || "$1/lib/jvm/bin/keytool" -importcert -cacerts -storepass changeit -noprompt \
+            -alias "$certificate" -file "$certificate"
     done
 }
 
@@ -85,7 +85,8 @@ install_maven() {
     local archive=apache-maven-$maven_version-bin.tar.gz
     mkdir "$1"
     cd "$1" || return
-    mvn --batch-mode --quiet "-Dmaven.repo.local=$build/tools/maven" org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy \
+    mvn --batch-mode --quiet "-Dmaven.repo.local=$build/tools/maven" \
+        org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy \
         "-Dartifact=org.apache.maven:apache-maven:$maven_version:tar.gz:bin" "-DoutputDirectory=$1"
     sha256sum --check <<<"$maven_hash  $archive"
     tar -xf "$archive" --strip-components 1
