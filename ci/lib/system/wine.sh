@@ -22,6 +22,10 @@ from_conda_forge() {
     micromamba create --yes --quiet --prefix "$folder" --platform win-64 --override-channels --channel conda-forge "$1" >&2 ||
         die "micromamba cannot install $1 for Windows"
     rm -rf "${folder:?}/lib" # micromamba puts pip there, and Python would take the folder for Lib
+    if [[ $1 == python=* ]]; then # Wine 8 lacks CopyFile2 and a part of WMI, and Python works without both
+        echo 'import _winapi; del _winapi.CopyFile2' >"$folder/Lib/sitecustomize.py"
+        rm "$folder/DLLs/_wmi.pyd"
+    fi
     touch "$folder/complete"
 }
 
