@@ -36,8 +36,8 @@ wine_cmake() {
 
 # windows_kills ROUNDS: each round kills 100 publishers and workers in Go, C++, Python and Java.
 windows_kills() {
-    x86_64-w64-mingw32-g++ -std=c++17 -Wall -Wextra -Werror -static -Ibindings/cpp/include -Icabi \
-        ci/suites/crash/testdata/program.cpp -L"$kit/lib" -leventbroker -o "$kit/bin/crash-cpp.exe"
+    x86_64-w64-mingw32-g++ -std=c++23 -Wall -Wextra -Werror -static -Wl,--allow-multiple-definition \
+        -Ibindings/cpp/include -Icabi ci/suites/crash/testdata/program.cpp -L"$kit/lib" -leventbroker -o "$kit/bin/crash-cpp.exe"
     EVENTBROKER_ROUNDS=$1 EVENTBROKER_BUILD=Z:$kit wine_go_test -v -run AllLanguages ./ci/suites/crash
 }
 
