@@ -4,8 +4,6 @@ BrokerRecord alone means BrokerRecord[str]. One variable serves all classes, so 
 the default stand in one place.
 """
 
-from typing import Generic, NamedTuple, TypeVar
-
-__all__ = ["Generic", "NamedTuple", "Payload"]  # the generated results.py imports all three
+from typing import TypeVar
 
 Payload = TypeVar("Payload", bound=str | bytes, default=str)

@@ -3,11 +3,11 @@
 
 # ruff: noqa: D205, D415, RUF100 - a comment is one paragraph, however long
 # ruff: noqa: RUF012 - the default of a later field is what an empty frame has
-from typing import Any
+from typing import Any, Generic, NamedTuple
 
 from .consumer_record import ConsumerRecord
 from .old_pickles import PickledAsTuple
-from .payload import Generic, NamedTuple, Payload
+from .payload import Payload
 from .result import Result
 from .result_reader import ResultReader
 from .rules import Order
