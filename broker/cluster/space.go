@@ -184,10 +184,14 @@ func (m *spaceManager) makeSpaceFor(
 	// Later snapshots on full servers replace older ones, and a wait before each would keep sends from resuming.
 	isAmongFirstTwo := isFull && m.pager.index.Older.Through < cmp.Or(m.state.FullAt, m.state.Position)
 	// Workers fill the log meanwhile, so a checkpoint that has become much smaller must not wait.
-	mustWait := m.isTooLarge && time.Now().Before(m.retryAt) && spaceOf(pinned) >= m.refusedPages/2
+	isEarly := m.isTooLarge && time.Now().Before(m.retryAt)
+	mustWait := isEarly && spaceOf(pinned) >= m.refusedPages/2
 	m.mu.Unlock()
 	if isCovered || mustWait {
 		return isCovered, nil
+	}
+	if isEarly { // the last attempt may be why this one fails, so it must not put off the next
+		defer func(planned time.Time) { m.retryAt = planned }(m.retryAt)
 	}
 	needed, err := m.neededSpace(ctx, s, pinned)
 	if err != nil {
