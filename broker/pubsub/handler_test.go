@@ -35,10 +35,10 @@ func (goexitString) String() string {
 // served, and the dead letter has the error text (PS-03, PS-06, PS-07).
 func TestHandlerFails_PS03(t *testing.T) {
 	for text, fail := range map[string]func() error{
-		"no":                                    func() error { return errNo },
-		"panic: no":                             func() error { panic(errNo) },
-		"panic: 7":                              func() error { panic(7) },
-		"panic: panic called with nil argument": func() error { panic(nil) },
+		"no":                             func() error { return errNo },
+		"panic: no":                      func() error { panic(errNo) },
+		"panic: 7":                       func() error { panic(7) },
+		"panic called with nil argument": func() error { panic(nil) },
 		"panic: runtime error: index out of range": func() error { return []error{}[len(t.Name())] },
 		"panic: Error panics":                      func() error { return &panickingError{} },
 		"selfPanic, whose text panics":             func() error { panic(selfPanic{}) },

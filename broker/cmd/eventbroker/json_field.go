@@ -44,8 +44,10 @@ func whyNoObject(payload string, err error) string {
 		return "it is a single value"
 	}
 	// With a space at the end, an error in the last byte differs from an early end.
-	errors.As(json.Unmarshal([]byte(payload+" "), new(json.RawMessage)), &syntax)
-	before := payload[:max(syntax.Offset-1, 0)]
+	padded := []byte(payload + " ")
+	errors.As(json.Unmarshal(padded, new(json.RawMessage)), &syntax)
+	_, size := utf8.DecodeLastRune(padded[:syntax.Offset]) // the offset is behind the wrong character
+	before := payload[:int(syntax.Offset)-size]
 	rest := payload[len(before):]
 	place := fmt.Sprintf("column %d", 1+utf8.RuneCountInString(before[strings.LastIndex(before, "\n")+1:]))
 	if lines := strings.Count(before, "\n"); lines > 0 {
@@ -65,8 +67,6 @@ func syntaxCause(before, rest string, syntax *json.SyntaxError) string {
 	case strings.TrimSpace(rest) == ",",
 		strings.HasSuffix(strings.TrimSpace(before), ",") && strings.ContainsRune("}]", next):
 		return "JSON allows no trailing comma"
-	case next >= utf8.RuneSelf: // the error would name only its first byte
-		return fmt.Sprintf("invalid character %q", next)
 	}
 	return syntax.Error()
 }

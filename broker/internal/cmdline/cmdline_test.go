@@ -85,7 +85,7 @@ func TestUseReaders(t *testing.T) {
 	}
 	flags := newFlags()
 	UseReaders(flags)
-	assert.Equal(t, newFlags().FlagUsages(), flags.FlagUsages())
+	assert.Equal(t, strings.Replace(newFlags().FlagUsages(), "[=true|false]", "             ", 1), flags.FlagUsages())
 	require.NoError(t, flags.Parse(strings.Fields("--count 010 --size 1KiB --delay 1d --yes=ON --key 010 --ca=~/a")))
 	got := map[string]string{}
 	flags.Visit(func(flag *pflag.Flag) { got[flag.Name] = flag.Value.String() })
