@@ -142,8 +142,8 @@ func TestLimit_AWaitForRoomFailsNoRecordAndIsLoggedOnce(t *testing.T) {
 				assert.Empty(t, failures(t, b))
 			})
 			assert.Equal(t, 1, strings.Count(text.String(), "\n"), text.String())
-			assert.Contains(t, text.String(), `msg="handler has run for a minute" topic=t group=g partition=0 offset=0 `+
-				`attempt=1 hint="it waits for room in topic u"`)
+			assert.Contains(t, text.String(), `msg="handler has run for a minute" topic=t group=g partition=0 `+
+				`offset=0 attempt=1 hint="it waits for room in topic u"`)
 		})
 	}
 }

@@ -163,7 +163,7 @@ TEST_F(Cluster, AConnectionAdoptsTheOptions) {
 
 TEST_F(Cluster, ConnectLogsItsWarning) {
     testing::internal::CaptureStderr();
-    EXPECT_NO_THROW(EventBroker::at(url + "," + url + "/n"));
+    EXPECT_NO_THROW((void)EventBroker::at(url + "," + url + "/n"));
     EXPECT_NE(testing::internal::GetCapturedStderr().find("runs alone"), std::string::npos);
 }
 

@@ -234,7 +234,7 @@ func TestSaveAndLoad_EndIfTheServerDies(t *testing.T) {
 	save(t, l, 2, "b")
 	require.Len(t, saved(t, l), 2)
 	assert.Error(t, l.saveNext(ctx, 3, func(w io.Writer) error {
-		killed := make(chan error)
+		killed := make(chan struct{})
 		newest := true
 		go func() {
 			loaded <- l.Load(ctx, func(r io.Reader) error {

@@ -128,7 +128,7 @@ func (p *plan) fitToPromise() {
 	if p.has(longJobs) && p.timeout != 0 {
 		p.timeout = longJob + time.Minute
 	}
-	if p.has(deployments) && p.has(fullBroker, jam) && p.timeout != 0 { // a job that lasts for the timeout is not healthy
+	if p.has(deployments) && p.has(fullBroker, jam) && p.timeout != 0 { // a healthy job is shorter than that
 		p.timeout = max(p.timeout, p.slowMail()+time.Second)
 	}
 }

@@ -100,7 +100,7 @@ func (l *loader) cursor(key, body *reader) error {
 }
 
 func (l *loader) deadLetter(key, body *reader) error {
-	name := string(key.rest[:max(0, len(key.rest)-8)])
+	name := key.rest[:max(0, len(key.rest)-8)]
 	topic := l.readTopic(key)
 	key.cursor() // skips the cursor, which name holds
 	deadLetter := engine.DeadLetter{ID: key.int(), Offset: body.int(), Attempts: int(body.int())}
@@ -110,7 +110,7 @@ func (l *loader) deadLetter(key, body *reader) error {
 	if key.failed || body.failed {
 		return errTooShort
 	}
-	index, known := l.cursors[name]
+	index, known := l.cursors[string(name)]
 	if topic == nil || !known {
 		return errOutOfPlace
 	}
