@@ -21,6 +21,7 @@ type ledger struct {
 	letters  map[letter]bool // rejected, and not discarded
 	repeated int             // records that came again after a kill
 	problems []string
+	warning  string // that a test expects, or ""
 
 	// verbs has the further lines that a test expects. Each function gets the words after its verb, with mu held.
 	verbs map[string]func(words []string)
@@ -92,7 +93,7 @@ func (l *ledger) enter(line string) {
 		l.verbs[verb](words[2:])
 	case strings.Contains(line, "waiting for the file") && strings.Contains(line, "holds the lock"):
 		// A worker with prefetch may log this after two seconds without the lock, which happens on a busy machine.
-	case expectedEntry.MatchString(line):
+	case expectedEntry.MatchString(line), l.warning != "" && strings.HasSuffix(line, l.warning):
 	default:
 		l.complain("%s", line)
 	}
