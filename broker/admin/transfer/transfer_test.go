@@ -62,6 +62,7 @@ func TestCopy_OfARandomStateBehavesLikeItsSource(t *testing.T) {
 			limited := Changes{Capacity: new(10 * capacity)}
 			require.Equal(t, 1, must(Backup(t.Context(), source, backup.Path, Options{})).Clients)
 			flat := asArchive(t, source)
+			leave(b)
 			require.NoError(t, b.Close())
 			wanted := nextPhase(t, source, seed)
 			requireSame(t, wanted, nextPhase(t, copyTo(t, backup, newFile(t), Changes{}), seed), "the backup of a file")

@@ -6,6 +6,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strconv"
 	"strings"
 	"testing"
@@ -203,6 +204,8 @@ func (w *workload) operate(group string) {
 
 // nextPhase returns what the next phase gets from a broker, and what is left after it.
 func nextPhase(t *testing.T, h Home, seed int) []string {
+	began := time.Now().Truncate(time.Millisecond).Add(time.Millisecond) // after all times of the last phase
+	time.Sleep(time.Until(began))
 	b := open(t, h)
 	defer b.Close() //nolint:errcheck // always nil
 	w := &workload{Broker: b, results: work(b, seed, 1)}
@@ -217,7 +220,30 @@ func nextPhase(t *testing.T, h Home, seed int) []string {
 			}
 		}
 	}
-	return w.results
+	return hideTimesFrom(began, w.results)
+}
+
+var printedTime = regexp.MustCompile(`\d{4}-\d\d-\d\d [\d:.]+ [+-]\d{4}`)
+
+// hideTimesFrom replaces the times that a phase has got from the real clock. A send that queues behind due records is
+// due at such a time.
+func hideTimesFrom(began time.Time, results []string) []string {
+	for i, result := range results {
+		results[i] = printedTime.ReplaceAllStringFunc(result, func(text string) string {
+			if must(time.Parse("2006-01-02 15:04:05 -0700", text)).Before(began) {
+				return text
+			}
+			return "in this phase"
+		})
+	}
+	return results
+}
+
+// leave ends the deliveries in flight as a copy does. A close would count their returns.
+func leave(b *event.Broker) {
+	for group := range orders {
+		must(b.Leave("t", group, "m"))
+	}
 }
 
 // requireSame names the first difference, because the lists are long.
