@@ -43,17 +43,15 @@ static PyObject *convert_tuple(PyTypeObject *type, PyObject *items) {
 /* Takes over the references to the fields, of which one may be NULL after an error. */
 PyObject *make_tuple(PyTypeObject *type, int count, PyObject **fields) {
     PyObject *tuple = PyTuple_New(count);
-    int failed = tuple == NULL;
-    for (int i = 0; i < count; i++)
+    for (int i = 0; i < count; i++) {
         if (fields[i] == NULL)
-            failed = 1;
-        else if (tuple == NULL)
-            Py_DECREF(fields[i]);
+            Py_CLEAR(tuple);
+        if (tuple == NULL)
+            Py_CLEAR(fields[i]);
         else
             PyTuple_SetItem(tuple, i, fields[i]);
-    if (failed)
-        Py_CLEAR(tuple);
-    return failed ? tuple : convert_tuple(type, tuple);
+    }
+    return tuple == NULL ? NULL : convert_tuple(type, tuple);
 }
 
 PyObject *make_payload(const Buffer *buffer, const char *data, Py_ssize_t size) {

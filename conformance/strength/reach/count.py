@@ -31,8 +31,10 @@ def trace(frame: FrameType, event: str, _: object) -> Any:
 def find_lines(code: CodeType, name: str = "") -> Iterator[tuple[int, str]]:
     """Yield each line of code inside a function, with the name of the outermost function."""
     for inner in code.co_consts:
-        if isinstance(inner, CodeType):
+        if isinstance(inner, CodeType) and inner.co_name != "__annotate__":
             is_function = inner.co_flags & inspect.CO_OPTIMIZED  # the body of a class lacks it
+            if inner.co_name.startswith("<generic parameters"):  # wraps a function or a class
+                is_function = 0
             yield from find_lines(inner, name or (inner.co_name if is_function else ""))
     for _, _, line in code.co_lines():
         if name and line and line != code.co_firstlineno:
