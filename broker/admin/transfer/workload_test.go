@@ -127,6 +127,12 @@ func (w *workload) describe(group string) {
 	status := must(w.Inspect("t"))
 	isCut := !status.HistoryCutAt.IsZero()
 	status.HistoryCutAt = time.Time{} // it comes from the real clock
+	for i, g := range status.Groups {
+		// A partition keeps at most one due time for each second of the real clock, so this one depends on the pace.
+		if g.WaitingSince.Year() > 1970 {
+			status.Groups[i].WaitingSince = time.Date(1971, 1, 1, 0, 0, 0, 0, time.UTC)
+		}
+	}
 	w.log(status, isCut)
 	w.log(w.Pending("t", group, event.MaxPage))
 	failures, _ := w.Failures("t", group)

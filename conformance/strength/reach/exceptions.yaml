@@ -38,7 +38,7 @@ python:
   test_ctrl_c_ends_calls_and_loses_no_record:
     [needs_executor(, background_call.py, "sending.py _send_or_cancel:", a signal has prevented it]
   test_an_interrupted_wait_gives_its_records_back: [get_taken(, "if counts and counts[0] > 0"]
-  test_a_worker_that_cannot_be_replaced_ends_the_service: [if result & EVENT_CRASHED, else self._crash]
+  test_a_worker_that_cannot_be_replaced_ends_the_service: [else self._crash]
   test_repeats_of_a_signal: [_service/signals.py, _service/run.py]
   test_an_idle_wait_makes_no_calls: [_calls/sleep.py, "member.py repeat:"]
   test_waits_let_other_greenlets_run: [_calls/wait.py]
