@@ -35,14 +35,14 @@ func (goexitString) String() string {
 // served, and the dead letter has the error text (PS-03, PS-06, PS-07).
 func TestHandlerFails_PS03(t *testing.T) {
 	for text, fail := range map[string]func() error{
-		"no":                             func() error { return errNo },
-		"panic: no":                      func() error { panic(errNo) },
-		"panic: 7":                       func() error { panic(7) },
-		"panic called with nil argument": func() error { panic(nil) },
-		"panic: runtime error: index out of range": func() error { return []error{}[len(t.Name())] },
-		"panic: Error panics":                      func() error { return &panickingError{} },
-		"selfPanic, whose text panics":             func() error { panic(selfPanic{}) },
-		"\uFFFD":                                   func() error { return errors.New("\xff\xfe") },
+		"no":        func() error { return errNo },
+		"panic: no": func() error { panic(errNo) },
+		"panic: 7":  func() error { panic(7) },
+		"panic: runtime error: panic called with nil argument": func() error { panic(nil) },
+		"panic: runtime error: index out of range":             func() error { return []error{}[len(t.Name())] },
+		"panic: Error panics":                                  func() error { return &panickingError{} },
+		"selfPanic, whose text panics":                         func() error { panic(selfPanic{}) },
+		"\uFFFD":                                               func() error { return errors.New("\xff\xfe") },
 	} {
 		b := open(t, Options{MaxAttempts: 2})
 		bad := record(t, b, "bad", func(context.Context, Message) error { return fail() })
