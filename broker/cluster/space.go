@@ -183,8 +183,8 @@ func (m *spaceManager) makeSpaceFor(
 	isCovered := !isFull && m.role.ownsReserve && spaceOf(pinned)+int64(m.state.PagedSize) <= v.size.Load()
 	// Later snapshots on full servers replace older ones, and a wait before each would keep sends from resuming.
 	isAmongFirstTwo := isFull && m.pager.index.Older.Through < cmp.Or(m.state.FullAt, m.state.Position)
-	// Workers fill the log meanwhile, so a checkpoint that has become much smaller must not wait.
 	isEarly := m.isTooLarge && time.Now().Before(m.retryAt)
+	// Workers fill the log meanwhile, so a checkpoint that has become much smaller must not wait.
 	mustWait := isEarly && spaceOf(pinned) >= m.refusedPages/2
 	m.mu.Unlock()
 	if isCovered || mustWait {

@@ -86,7 +86,8 @@ packages_of_venv() { "$venv/bin/python" -c 'import sysconfig; print(sysconfig.ge
 check_program() {
     local prefix
     prefix=$("$venv/bin/python" -c 'import sys; print(sys.base_prefix)')
-    if [[ -d $prefix/conda-meta || -d $prefix/$(uname -m)-conda-linux-gnu ]] && # a Python of conda-forge, or a copy of it
+    # A copy of conda-forge's Python may lack conda-meta.
+    if [[ -d $prefix/conda-meta || -d $prefix/$(uname -m)-conda-linux-gnu ]] &&
         ! compgen -G "$prefix/lib/libpython3*" >/dev/null; then
         echo "left out: PyInstaller, because $prefix has no libpython"
         return
