@@ -34,7 +34,6 @@ static char **copy_environ(size_t *count) {
 import "C"
 
 import (
-	"maps"
 	"os"
 	"slices"
 	"strings"
@@ -42,10 +41,7 @@ import (
 	"unsafe"
 )
 
-var (
-	unchanged  = byName(os.Environ()) // the variables that have had no other value since the library was loaded
-	refreshing sync.Mutex
-)
+var refreshing sync.Mutex
 
 // os.Setenv and os.Unsetenv pass each change on to C through these, unless they are nil. Go keeps both names for
 // linkname.
@@ -59,17 +55,11 @@ var (
 // The environment belongs to the program, whose other threads may be using it.
 func init() { setInC, unsetInC = nil, nil }
 
-// refreshEnvironment updates Go's copy of the environment. An unchanged variable keeps its value if the program removes
-// it, because the program may only be hiding a password.
+// refreshEnvironment updates Go's copy of the environment.
 func refreshEnvironment() {
 	refreshing.Lock()
 	defer refreshing.Unlock()
 	wanted := byName(programsEnvironment())
-	maps.DeleteFunc(unchanged, func(name, old string) bool {
-		value, exists := wanted[name]
-		return exists && value != old
-	})
-	maps.Copy(wanted, unchanged)
 	for name := range byName(os.Environ()) {
 		if _, stays := wanted[name]; !stays {
 			_ = os.Unsetenv(name) // never fails

@@ -68,7 +68,7 @@ static void test_with_variable_at_start(const char *at_start) {
     const struct url later = refusing_server();
     check_at(at_start);
     CHECK_EQ(unsetenv(NAME), 0);
-    check_at(at_start);
+    check_at(NAME " is not set");
     CHECK(getenv(NAME) == NULL);
     CHECK_EQ(setenv(NAME, later.text, 1), 0);
     check_at(later.text);

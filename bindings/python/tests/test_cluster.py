@@ -98,6 +98,19 @@ def test_at_takes_the_servers_from_the_current_environment(
         assert second.publish("t", 0, "b") == 1
 
 
+def test_a_variable_that_was_removed_before_the_import_is_removed(
+    cluster: Cluster, run_python: Callable[..., Any]
+) -> None:
+    program = """if True:
+        import os
+        os.environ["ANY_NEW_VARIABLE"] = "moves the array of variables"
+        del os.environ["NATS_URL"]
+        from eventbroker import EventBroker
+        EventBroker.at("nats:///n")
+    """
+    assert "NATS_URL is not set" in run_python(program, NATS_URL=cluster.url).stderr
+
+
 def insist(call: Callable[[], Any]) -> Any:
     """Repeat a call with a short timeout, because a busy machine looks like an outage."""
     end = time.monotonic() + HANG
