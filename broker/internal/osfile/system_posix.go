@@ -59,14 +59,20 @@ func CopyOwner(path string, like fs.FileInfo) {
 	}
 }
 
+// Absolute returns a path that keeps its meaning when the process changes its folder.
+func Absolute(path string) (string, error) {
+	if filepath.IsAbs(path) {
+		return path, nil
+	}
+	folder, err := os.Getwd()
+	return folder + string(filepath.Separator) + path, err // Join would resolve ".." without regard to links
+}
+
 // RealPath returns the absolute path of an existing file, without links.
 func RealPath(path string) (string, error) {
-	if !filepath.IsAbs(path) {
-		folder, err := os.Getwd()
-		if err != nil {
-			return "", err
-		}
-		path = folder + string(filepath.Separator) + path // Join would resolve ".." without regard to links
+	path, err := Absolute(path)
+	if err != nil {
+		return "", err
 	}
 	return filepath.EvalSymlinks(path)
 }

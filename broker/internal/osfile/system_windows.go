@@ -87,6 +87,9 @@ func syncFolder(path string) error {
 // CopyOwner does nothing, because a new file inherits the permissions of its folder.
 func CopyOwner(string, fs.FileInfo) {}
 
+// Absolute returns a path that keeps its meaning when the process changes its folder.
+func Absolute(path string) (string, error) { return filepath.Abs(path) }
+
 // RealPath returns the absolute path of an existing file, without links, junctions, mapped drives and short names.
 func RealPath(path string) (string, error) {
 	handle, err := openHandle(path, 0)
