@@ -22,8 +22,7 @@ type Intact struct {
 	archive.Head
 	Clients int
 	Damage  remote.Damage
-	Server  string // whose copy of the pages was read; empty if that is unknown, or if there is only one copy
-	Unread  error  // why the replica could not read the stored snapshot and log, or nil
+	Unread  error // why the replica could not read the stored snapshot and log, or nil
 
 	Event   remote.FileMachine // nil if there is no event broker; its methods fetch pages
 	Blocks  remote.BlockReader // of Event
@@ -43,6 +42,25 @@ func (m *Move) Check(ctx context.Context, begin func(size int64) remote.Meter, u
 	}
 }
 
+// CheckCopies has a replica read the copy of each server. It returns nil if the cluster has only one copy.
+func (m *Move) CheckCopies(ctx context.Context, read remote.Meter) ([]Copy, error) {
+	q := protocol.Query{ID: random.System.Uint64(), Copies: true}
+	for reported := int64(0); ; sleep(ctx, retryPause) {
+		var progress protocol.CopyProgress
+		a, err := m.sender.fetch(ctx, q, m.timeout)
+		if err == nil {
+			err = m.sender.level.Decode(a.Data, &progress)
+		}
+		if err == nil && progress.Read > reported { // a replica that takes over begins again
+			err = read(progress.Read - reported)
+			reported = progress.Read
+		}
+		if err != nil || progress.IsDone {
+			return progress.Copies, ctxerr.Add(ctx, err)
+		}
+	}
+}
+
 // A check is one attempt of [Move.Check].
 type check struct {
 	*Move
@@ -54,7 +72,6 @@ type check struct {
 
 func (c *check) run(ctx context.Context, begin func(int64) remote.Meter, use func(*Intact) error) (err error) {
 	defer pages.Catch(&err)
-	server := c.pageServer(ctx)
 	startErr := c.sender.query(ctx, protocol.Query{Disk: true, Paged: true}, c.timeout, io.Discard)
 	s, err := c.readState(ctx)
 	if err != nil {
@@ -87,19 +104,8 @@ func (c *check) run(ctx context.Context, begin func(int64) remote.Meter, use fun
 		}
 		intact.Event.DropDamaged(&intact.Damage)
 	}
-	if server != "" && server == c.pageServer(ctx) {
-		intact.Server = server
-	}
 	c.hasListed = true
 	return use(intact)
-}
-
-// pageServer returns the name of the server from which the replicas now read pages, or "".
-func (c *check) pageServer(ctx context.Context) string {
-	if t, ok := c.sender.transport.(interface{ PageServer(context.Context) string }); ok {
-		return t.PageServer(ctx)
-	}
-	return ""
 }
 
 func (c *check) readState(ctx context.Context) (s *state.State, err error) {

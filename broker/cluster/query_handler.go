@@ -18,7 +18,9 @@ type queryHandler struct {
 	collector *collector
 	space     *spaceManager
 
-	answers map[uint64]*longAnswer // by the ID of their query; guarded by mu
+	// Both are by the ID of their query, and guarded by mu.
+	answers map[uint64]*longAnswer
+	checks  map[uint64]*runningCheck
 }
 
 // The caller of these methods holds h.mu.
@@ -49,6 +51,8 @@ func (h *queryHandler) mayAnswer(p pending, q protocol.Query) bool {
 func (h *queryHandler) startQuery(p pending, q protocol.Query) {
 	reply := func(value any) { p.answer(&protocol.Answer{Data: p.level.Append(nil, value)}) }
 	switch {
+	case q.Copies:
+		h.checkCopies(p, q.ID)
 	case q.Disk && q.Paged:
 		end := h.state.Position
 		h.startAnswer(p, q.ID, leastWeight, func(ctx context.Context) func(io.Writer) error {

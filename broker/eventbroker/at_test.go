@@ -43,6 +43,7 @@ func refuse(t *testing.T, argument, address string, o eventbroker.Options) strin
 func startCluster(t *testing.T) string {
 	t.Helper()
 	url := natstest.New(t, 1, natstest.Options{}).URL()
+	natstest.Create(t, url, "shop")
 	replica, err := natscluster.StartReplica(t.Context(), url, "shop", natscluster.ReplicaOptions{})
 	require.NoError(t, err)
 	t.Cleanup(func() { assert.NoError(t, replica.Close()) })

@@ -39,6 +39,11 @@ pid_t start(const char *variable, Arguments... arguments) {
     return child;
 }
 
+/// Runs a line of the shell, in which `replica` is that program.
+void run(const std::string &line) {
+    EXPECT_EQ(std::system((R"(replica() { "$EVENTBROKER_REPLICA" "$@"; }; )" + line).c_str()), 0) << line;
+}
+
 /// Repeats a call with a short timeout, because a busy machine looks like an outage.
 template <typename Call>
 auto retrying(Call call) {
@@ -69,8 +74,9 @@ class Cluster : public testing::Test {
     void start_empty(const std::string &port) {
         folder = testing::TempDir() + "clusterXXXXXX";
         const std::string log = mkdtemp(folder.data()) + std::string("/log");
-        server = start("NATS_SERVER", "-js", "-a", "127.0.0.1", "-p", port.c_str(), "-sd", folder.c_str(), "-l",
-                       log.c_str());
+        const std::string config = folder + "/nats.conf";
+        run("replica --print-config | sed 's|store_dir: data|store_dir: " + folder + "|' >" + config);
+        server = start("NATS_SERVER", "-c", config.c_str(), "-p", port.c_str(), "-l", log.c_str());
         EXPECT_TRUE(eventually([&] {
             std::ifstream words(log);
             while (words >> url && url.find("127.0.0.1:") != 0) {
@@ -78,8 +84,14 @@ class Cluster : public testing::Test {
             return words.good();
         }));
         url = "nats://" + url;
-        replica = start("EVENTBROKER_REPLICA", "--server", url.c_str(), "--name", "n");
+        replica = create("n");
         connect(1s); // fails if the replica does not start
+    }
+
+    /// Creates a cluster, and returns its replica.
+    pid_t create(const char *name) const {
+        run("replica --create --server " + url + " --name " + name);
+        return start("EVENTBROKER_REPLICA", "--server", url.c_str(), "--name", name);
     }
 
     void remove() const {
@@ -149,7 +161,7 @@ TEST_F(Cluster, ConnectionsShareTheBrokers) {
 }
 
 TEST_F(Cluster, AConnectionAdoptsTheOptions) {
-    const pid_t other = start("EVENTBROKER_REPLICA", "--server", url.c_str(), "--name", "long");
+    const pid_t other = create("long");
     const std::string payload(5000, 'x');
     EventBroker::at(url + "/long", {1, 5000}).create("t", 2);
     EventBroker adopting = EventBroker::at(url + "/long");

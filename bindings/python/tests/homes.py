@@ -33,11 +33,15 @@ class Cluster:
         """Start both with an empty log. A running server is replaced on the same port."""
         self.processes.close()
         folder = Path(mkdtemp(dir=self.folder))
-        where = ("-a", "127.0.0.1", "-p", self.url.rpartition(":")[2], "-sd", folder)
-        server = running("NATS_SERVER", "-js", *where, "--ports_file_dir", folder)
+        config = folder / "nats.conf"
+        printed = replica_prints("--print-config")
+        config.write_text(printed.replace("store_dir: data", f"store_dir: '{folder}'"))
+        port = self.url.rpartition(":")[2]
+        server = running("NATS_SERVER", "-c", config, "-p", port, "--ports_file_dir", folder)
         self.server = self.processes.enter_context(server)
         eventually(lambda: any(file.read_text() for file in folder.glob("*.ports")))
         [self.url] = json.loads(next(folder.glob("*.ports")).read_text())["nats"]
+        replica_prints("--server", self.url, "--name", "n", "--create")
         replica = running("EVENTBROKER_REPLICA", "--server", self.url, "--name", "n")
         self.processes.enter_context(replica)
 
@@ -53,10 +57,17 @@ class Cluster:
             resume(self.server)
 
 
+def program(variable: str) -> str:
+    return os.environ.get(variable) or pytest.skip(f"{variable} does not name a program")
+
+
+def replica_prints(*arguments: str) -> str:
+    return subprocess.check_output([program("EVENTBROKER_REPLICA"), *arguments], text=True)
+
+
 @contextmanager
 def running(variable: str, *arguments: str | Path) -> Iterator[int]:
-    program = os.environ.get(variable) or pytest.skip(f"{variable} does not name a program")
-    with subprocess.Popen([program, *arguments]) as process:
+    with subprocess.Popen([program(variable), *arguments]) as process:
         try:
             yield process.pid
         finally:

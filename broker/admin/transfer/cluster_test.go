@@ -27,7 +27,13 @@ func servers(t *testing.T, n int) *natstest.Cluster {
 	return natstest.New(t, n, natstest.Options{})
 }
 
+// startReplica creates a cluster, and starts its first replica.
 func startReplica(t *testing.T, c *natstest.Cluster, name string) (Home, *natscluster.Replica) {
+	natstest.Create(t, c.URL(), name)
+	return addReplica(t, c, name)
+}
+
+func addReplica(t *testing.T, c *natstest.Cluster, name string) (Home, *natscluster.Replica) {
 	ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
 	defer cancel()
 	r := must(natscluster.StartReplica(ctx, c.URL(), name, natscluster.ReplicaOptions{Copies: len(c.Servers),
@@ -100,7 +106,7 @@ func TestCluster_AFileGrowsToThreeServersAndComesBack(t *testing.T) {
 		copyTo(t, one, three, Changes{})
 		require.NoError(t, first.Close())
 		require.NoError(t, second.Close())
-		_, third := startReplica(t, large, name)
+		_, third := addReplica(t, large, name)
 
 		back := newFile(t)
 		require.ErrorContains(t, copyError(t, three, back), "cannot hold the message broker")
@@ -128,6 +134,7 @@ func TestCluster_TakesARandomStateIntoPages(t *testing.T) {
 		wanted := nextPhase(t, direct, seed)
 		for i, from := range []Home{source, asArchive(t, source)} {
 			target := Home{URL: c.URL(), Name: fmt.Sprint("orders", seed, "-", i)}
+			natstest.Create(t, target.URL, target.Name)
 			replica := must(natscluster.StartReplica(t.Context(), target.URL, target.Name, o))
 			back := copyTo(t, copyTo(t, from, target, changes), newFile(t), Changes{})
 			require.NoError(t, replica.Close())

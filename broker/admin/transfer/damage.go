@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster"
 	"github.com/eventbroker/eventbroker/broker/file"
 	"github.com/eventbroker/eventbroker/broker/internal/archive"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
@@ -28,6 +29,8 @@ type (
 	Range = remote.Range
 	// A Renumbering says that the records of a partition begin at another offset, in the same order.
 	Renumbering = remote.Renumbering
+	// A ServerCopy says what [Check] has found in the data of one NATS server.
+	ServerCopy = cluster.Copy
 )
 
 // The kinds of losses.
@@ -48,9 +51,13 @@ type Report struct {
 	Message *Contents `json:"message"`
 	// Clients counts the connections that were using the cluster of a salvage. The target lacks their later calls.
 	Clients int `json:"clients,omitempty"`
-	// Server is the NATS server whose copy of the pages Check has read. It is empty if there is only one copy, or if
-	// another server has become the leader meanwhile.
+	// Copies has the result of Check for each NATS server, if the cluster has several copies. Their faults are among
+	// Faults, too.
+	Copies []ServerCopy `json:"copies,omitempty"`
+	// Server is the one from which the replicas read. The losses are those of its copy.
 	Server string `json:"server,omitempty"`
+	// Unread lists the parts of a damaged cluster that Check could not read, each with the reason.
+	Unread []string `json:"unread,omitempty"`
 }
 
 // Check reads the whole file of a broker, or a backup, and changes nothing. The file may be in use; otherwise Check
@@ -58,7 +65,8 @@ type Report struct {
 // wholly overwritten file looks the same.
 //
 // The path may also be the address of a running cluster, as in nats://HOST/NAME. Check then reads all its pages through
-// a replica, which stores a lost page again if its cache has a copy. It also reads the newest snapshot and the log.
+// a replica, which stores a lost page again if its cache has a copy. It also reads the newest snapshot and the log, and
+// the copy of each server. If it finds no damage but cannot read all of these, it fails.
 func Check(ctx context.Context, path string, o Options) (Report, error) {
 	j := &job{ctx: ctx, options: o, from: homeAt(path), damage: &Damage{}}
 	isArchive, err := isArchive(j.from.Path)
@@ -83,7 +91,11 @@ func Check(ctx context.Context, path string, o Options) (Report, error) {
 	case err != nil:
 		return Report{}, err
 	}
-	return Report{Damage: *j.damage, Event: j.summary.Event, Message: j.summary.Message, Server: j.server}, nil
+	r := Report{Damage: *j.damage, Event: j.summary.Event, Message: j.summary.Message}
+	if j.from.URL != "" {
+		err = j.checkCopies(&r)
+	}
+	return r, err
 }
 
 func (j *job) checkAll(s *source) error {

@@ -1,9 +1,10 @@
 package transfer
 
 import (
-	"cmp"
 	"context"
-	"log/slog"
+	"errors"
+	"fmt"
+	"strings"
 
 	"github.com/eventbroker/eventbroker/broker/cluster"
 	"github.com/eventbroker/eventbroker/broker/file"
@@ -33,13 +34,8 @@ func (j *job) readIntact(use func(*source) error) error {
 			}
 		}
 		return m.Check(ctx, begin, func(i *cluster.Intact) error {
-			if i.Unread != nil { // no failure, because that would hide the damage of the pages
-				log := cmp.Or(j.options.Logger, slog.Default())
-				log.Warn("the snapshot and the log were not checked", "error", i.Unread,
-					"advice", "the replica must read both within the timeout, and needs one more consumer for that")
-			}
+			j.unread = i.Unread // no failure yet, because that would hide the damage of the pages
 			*j.damage = i.Damage
-			j.server = i.Server
 			j.summary = Summary{Clients: i.Clients}
 			s := &source{time: i.Time, settings: i.Settings, machines: map[string]remote.Copyable{}}
 			if i.Event != nil {
@@ -53,6 +49,43 @@ func (j *job) readIntact(use func(*source) error) error {
 			return use(s)
 		})
 	})
+}
+
+// checkCopies adds the copy of each server to the report of a cluster. It fails if no damage is found, but a part is
+// unread.
+func (j *job) checkCopies(r *Report) error {
+	if j.unread != nil {
+		r.Unread = append(r.Unread, "the snapshot and the log: "+j.unread.Error()+
+			"; the replica must read both within the timeout, and needs one more consumer for that")
+	}
+	err := j.withCluster(j.from, func(ctx context.Context, m *cluster.Move) (err error) {
+		r.Copies, err = m.CheckCopies(ctx, j.begin(Reading, 0))
+		return err
+	})
+	if err != nil && j.ctx.Err() != nil {
+		return j.ctx.Err()
+	} else if err != nil {
+		r.Unread = append(r.Unread, "the copy of each server: "+err.Error())
+	}
+	var sound string
+	for _, c := range r.Copies {
+		if c.Leads {
+			r.Server = c.Server
+		}
+		for _, fault := range c.Faults {
+			r.Faults = append(r.Faults, fmt.Sprintf("the copy on server %s: %s", c.Server, fault))
+		}
+		if c.Unread != "" {
+			r.Unread = append(r.Unread, fmt.Sprintf("the copy on server %s: %s", c.Server, c.Unread))
+		} else {
+			sound += fmt.Sprintf("\nThe copy on server %s is sound.", c.Server)
+		}
+	}
+	if len(r.Faults) == 0 && len(r.Unread) > 0 {
+		return errors.New("the check is incomplete, because it could not read " +
+			strings.Join(r.Unread, "\nNor could it read ") + sound)
+	}
+	return nil
 }
 
 // planFor returns an error if the target cannot take the brokers of the cluster.

@@ -20,6 +20,7 @@ import (
 // usedCluster returns a cluster with a random state, and its address. Its client stays connected.
 func usedCluster(t *testing.T, c *natstest.Cluster, seed, snapshotBytes int) (Home, string) {
 	h := Home{URL: c.URL(), Name: fmt.Sprint("used", seed, "-", snapshotBytes)}
+	natstest.Create(t, h.URL, h.Name)
 	r := must(natscluster.StartReplica(t.Context(), h.URL, h.Name,
 		natscluster.ReplicaOptions{SnapshotBytes: snapshotBytes, Logger: slog.New(slog.DiscardHandler)}))
 	t.Cleanup(func() { _ = r.Close() })
@@ -27,7 +28,7 @@ func usedCluster(t *testing.T, c *natstest.Cluster, seed, snapshotBytes int) (Ho
 	t.Cleanup(func() { _ = b.Close() })
 	work(b, seed, 0)
 	require.NoError(t, r.Close())
-	startReplica(t, c, h.Name) // with a cache, so that a lost page undoes no call
+	addReplica(t, c, h.Name) // with a cache, so that a lost page undoes no call
 	return h, h.URL + "/" + h.Name
 }
 

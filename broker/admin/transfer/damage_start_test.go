@@ -30,6 +30,7 @@ type storedCluster struct {
 
 func newStoredCluster(t *testing.T, c *natstest.Cluster, snapshotBytes int) storedCluster {
 	s := storedCluster{t: t, home: Home{URL: c.URL(), Name: "orders"}, servers: c}
+	natstest.Create(t, c.URL(), s.home.Name)
 	r := must(natscluster.StartReplica(t.Context(), c.URL(), s.home.Name,
 		natscluster.ReplicaOptions{SnapshotBytes: snapshotBytes, Logger: slog.New(slog.DiscardHandler)}))
 	t.Cleanup(func() { _ = r.Close() })
@@ -52,6 +53,11 @@ func (s storedCluster) stream(name string) jetstream.Stream {
 	return must(s.js.Stream(s.t.Context(), name))
 }
 
+func (s storedCluster) dropFirstEntry() {
+	log := s.stream("EB_orders")
+	require.NoError(s.t, log.Purge(s.t.Context(), jetstream.WithPurgeSequence(log.CachedInfo().Config.FirstSeq+1)))
+}
+
 // longSnapshot returns a cluster with one message and one snapshot, whose middle chunk has the text "middle".
 func longSnapshot(t *testing.T) (s storedCluster, index []byte) {
 	s = newStoredCluster(t, servers(t, 1), 500_000)
@@ -59,7 +65,7 @@ func longSnapshot(t *testing.T) (s storedCluster, index []byte) {
 	must(s.Publish("m", half+"middle"+half))
 	stream := s.stream("EBS_orders")
 	require.Eventually(t, func() bool {
-		m, err := stream.GetLastMsgForSubject(t.Context(), "eventbroker.orders.snapshot.index")
+		m, err := stream.GetLastMsgForSubject(t.Context(), "eventbroker.orders.snapshot.*.index")
 		if err == nil {
 			index = m.Data
 		}
@@ -99,7 +105,7 @@ func TestCluster_CheckFindsALogWithoutItsBeginning(t *testing.T) {
 	s := newStoredCluster(t, servers(t, 1), 0)
 	must(s.Publish("m", "a"))
 	require.Empty(t, s.check().Faults)
-	require.NoError(t, s.stream("EB_orders").Purge(t.Context(), jetstream.WithPurgeSequence(2)))
+	s.dropFirstEntry()
 	s.requireRescue("stream EB_orders lacks entry 1$", 1)
 }
 
@@ -131,7 +137,7 @@ func TestCluster_CheckFindsAChunkThatTheServerHasDropped(t *testing.T) {
 
 func TestCluster_CheckIgnoresAMissingEntryBeforeTheSnapshot(t *testing.T) {
 	s, _ := longSnapshot(t)
-	require.NoError(t, s.stream("EB_orders").Purge(t.Context(), jetstream.WithPurgeSequence(2)))
+	s.dropFirstEntry()
 	assert.Empty(t, s.check().Faults)
 }
 
@@ -148,7 +154,7 @@ func TestCluster_CheckFindsNothingWhileSnapshotsReplaceTheLog(t *testing.T) {
 		}
 	})
 	log := s.stream("EB_orders")
-	for purges, first := 0, uint64(1); purges < 20; {
+	for purges, first := 0, log.CachedInfo().Config.FirstSeq; purges < 20; {
 		require.Empty(t, s.check().Faults)
 		if now := must(log.Info(ctx)).State.FirstSeq; now > first {
 			purges, first = purges+1, now
@@ -156,7 +162,7 @@ func TestCluster_CheckFindsNothingWhileSnapshotsReplaceTheLog(t *testing.T) {
 	}
 }
 
-func TestCluster_CheckWarnsIfItCannotReadTheLog(t *testing.T) {
+func TestCluster_CheckFailsIfItCannotReadTheLog(t *testing.T) {
 	if rounds == 0 {
 		t.Skip("it runs only with EVENTBROKER_ROUNDS, because the replica keeps trying for 20 seconds")
 	}
@@ -165,10 +171,9 @@ func TestCluster_CheckWarnsIfItCannotReadTheLog(t *testing.T) {
 	config := s.stream("EB_orders").CachedInfo().Config
 	config.MaxConsumers = 1 // which the replica has
 	must(s.js.UpdateStream(t.Context(), config))
-	var logged strings.Builder
-	o := Options{Timeout: testTimeout, Logger: slog.New(slog.NewTextHandler(&logged, nil))}
-	assert.Empty(t, must(Check(t.Context(), s.home.URL+"/orders", o)).Faults)
-	assert.Regexp(t, "the snapshot and the log were not checked.*maximum consumers", logged.String())
+	o := Options{Timeout: testTimeout}
+	_, err := Check(t.Context(), s.home.URL+"/orders", o)
+	assert.Regexp(t, "could not read the snapshot and the log.*maximum consumers", err)
 	target, _ := startReplica(t, s.servers, "new")
 	assert.EqualValues(t, 1, must(Salvage(t.Context(), s.home.URL+"/orders", target, Changes{}, o)).Message.Records)
 }

@@ -31,7 +31,7 @@ type job struct {
 	isArchive bool     // the source is a cluster or its backup
 	progress  Progress // the progress of the current step
 	summary   Summary  // filled while the job runs
-	server    string   // see [Report]
+	unread    error    // why the snapshot and the log of a cluster were not checked
 }
 
 func (j *job) run() (Summary, error) {

@@ -248,15 +248,15 @@ func copyWithLog(t *testing.T, target Home) (string, error) {
 // MV-02
 func TestCluster_RefusesACopyThatExceedsItsRoom(t *testing.T) {
 	t.Parallel()
-	const quota = `accounts {A {jetstream {max_file: %d}, users: [{user: a, password: a}]}}` + "\nno_auth_user: a"
+	const quota = "jetstream {max_file: %d}"
 	for text, c := range map[string]struct {
 		servers int
 		natstest.Options
 	}{
 		`2,000,\d+ bytes on 1 server, but the NATS account has at most [\d,]+ of 1,500,000 free`: {
-			1, natstest.Options{Config: fmt.Sprintf(quota, 1_500_000)}},
+			1, natstest.Options{Account: fmt.Sprintf(quota, 1_500_000)}},
 		`6,00\d,\d+ bytes on 3 servers, but the NATS account has at most [\d,]+ of 4,500,000 free`: {
-			3, natstest.Options{Config: fmt.Sprintf(quota, 4_500_000)}},
+			3, natstest.Options{Account: fmt.Sprintf(quota, 4_500_000)}},
 		`2,000,\d+ bytes on 1 server, but the NATS server has at most [\d,]+ of 1,500,000 free`: {
 			1, natstest.Options{JetStream: "max_file_store: 1500000"}},
 	} {
@@ -293,11 +293,9 @@ func TestCluster_TakesACopyIntoRoomThatAnotherStreamHasOnlyReserved(t *testing.T
 
 func TestCluster_TakesACopyFromAUserWhoMayNotAskForRoom(t *testing.T) {
 	t.Parallel()
-	c := natstest.New(t, 1, natstest.Options{Config: `no_auth_user: admin
-		authorization {users: [{user: admin, password: a}, {user: client, password: c, permissions: {
-			subscribe: "eventbroker.orders.answer.>", publish: "eventbroker.orders.call"}}]}`})
+	c := natstest.New(t, 1, natstest.Options{Logins: "orders"})
 	target, _ := startReplica(t, c, "orders")
-	target.URL = strings.Replace(target.URL, "://", "://client:c@", 1)
+	target.URL = natstest.As("client", target.URL)
 	log := must(copyWithLog(t, target))
 	assert.Contains(t, log, "the copy goes on unchecked")
 	assert.Contains(t, log, "$JS.API.INFO")

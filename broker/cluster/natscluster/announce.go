@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strconv"
 	"time"
 
 	"github.com/nats-io/nats.go"
@@ -18,6 +19,7 @@ const (
 	longPause = time.Second
 
 	digestKey    = "Digest"
+	originKey    = "Origin" // absent up to version 0.6.0
 	digestFormat = "%x %d %x"
 	youngest     = "~" // an ID that makes no replica stand by
 )
@@ -73,8 +75,10 @@ func (r *Replica) renewTrust(ctx context.Context) bool {
 // announcement has the replica's ID as its data. The digest is a header, which replicas of 0.1.0 ignore.
 func (r *Replica) announcement() *nats.Msg {
 	d := r.core.LogDigest()
-	return &nats.Msg{Subject: healthySubject.of(r.log.name), Data: []byte(r.id),
-		Header: nats.Header{digestKey: {fmt.Sprintf(digestFormat, d.Log, d.Position, d.Sum)}}}
+	return &nats.Msg{Subject: healthySubject.of(r.log.name), Data: []byte(r.id), Header: nats.Header{
+		digestKey: {fmt.Sprintf(digestFormat, d.Log, d.Position, d.Sum)},
+		originKey: {strconv.FormatUint(uint64(r.log.origin), 10)},
+	}}
 }
 
 // listen subscribes to the announcements, and waits for the first if another replica runs. Otherwise a
@@ -95,8 +99,7 @@ func (r *Replica) listen(ctx context.Context) error {
 	defer func() { _ = replies.Unsubscribe() }()                        // fails only after Close
 	_ = conn.PublishRequest(subject, replies.Subject, []byte(youngest)) // an error only makes the wait longer
 	_, err = conn.Subscribe(subject, func(m *nats.Msg) {
-		r.handleAnnouncement(m)
-		if string(m.Data) != youngest {
+		if r.handleAnnouncement(m) {
 			heard()
 		}
 	})
@@ -106,14 +109,38 @@ func (r *Replica) listen(ctx context.Context) error {
 	return err
 }
 
-func (r *Replica) handleAnnouncement(m *nats.Msg) {
+// handleAnnouncement reports whether the message comes from a running replica.
+func (r *Replica) handleAnnouncement(m *nats.Msg) bool {
 	peer := cluster.Peer{Name: string(m.Data), Leads: len(m.Data) > 0 && string(m.Data) < r.id}
+	if peer.Name == youngest {
+		return false
+	}
 	if peer.Leads {
 		r.standBy.Store(takeOverAfter)
+	}
+	// The announcements for a deleted log may come late, and must not stop the replicas of the new log. But they then
+	// come at once, while a running replica goes on announcing itself.
+	from, _ := strconv.ParseUint(m.Header.Get(originKey), 10, 64)
+	if origin(from) < r.log.origin && r.earlierLog.extend() < longPause {
+		return false
 	}
 	digest := &peer.Digest
 	_, err := fmt.Sscanf(m.Header.Get(digestKey), digestFormat, &digest.Log, &digest.Position, &digest.Sum)
 	if err == nil && peer.Name != r.id {
 		r.core.Compare(peer)
 	}
+	return true
+}
+
+// A streak is a series of events without a longPause.
+type streak struct{ first, last time.Time }
+
+// extend adds an event, and returns how long the streak has lasted.
+func (s *streak) extend() time.Duration {
+	now := time.Now()
+	if now.Sub(s.last) >= longPause {
+		s.first = now
+	}
+	s.last = now
+	return now.Sub(s.first)
 }

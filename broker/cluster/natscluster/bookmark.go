@@ -1,18 +1,12 @@
 package natscluster
 
-// While a replica is frozen, an operator may delete its streams and restore another broker under the same name. The
-// replica must then leave the new streams alone. Requests of NATS address a stream only by its name, so:
+// While a replica is frozen, its streams may be replaced. It must then answer no client, and leave the streams alone.
 //
-//   - Chunks are purged by their random subject, and old indexes and the copies of a page by how many to keep. These
-//     purges are harmless in any stream.
-//   - checkLog comes immediately before each request that could do harm: replacing the index, purging the log, and
-//     replacing or deleting a page. Two brokers from the same backup may have pages with the same names.
-//
-// Two gaps remain. A replica that freezes between checkLog and the request still makes that request. And a restored
-// backup of the streams passes for the same log, once it has grown to the replica's position and until it is first cut.
-//
-// The entries identify the log, and the log identifies both streams, because the replicas must refill a new stream of
-// snapshots. A stream's time of creation would not do: nats-server 2.12.0 changes it at a restart.
+// New streams have another [origin], so no request can harm them. But the servers may also get back an earlier state of
+// the same streams, from a copy of their disks. Therefore checkLog comes immediately before each request that could do
+// harm there: replacing the index, purging the log, and replacing or deleting a page. That leaves two gaps. A replica
+// that freezes after checkLog still makes the request. And the earlier state passes for the same log, once it has grown
+// to the replica's position and until it is first cut.
 
 import (
 	"context"
@@ -42,8 +36,9 @@ func (b bookmark) isLater(position uint64, stored time.Time) bool {
 	return position <= b.position && stored.After(b.time)
 }
 
-func (b bookmark) isIn(log jetstream.StreamState) bool {
-	return log.FirstSeq <= b.position && b.position <= log.LastSeq && !b.isLater(log.FirstSeq, log.FirstTime)
+func (b bookmark) isIn(log jetstream.StreamState, o origin) bool {
+	first, last := o.position(log.FirstSeq), o.position(log.LastSeq)
+	return first <= b.position && b.position <= last && !b.isLater(first, log.FirstTime)
 }
 
 // A sharedBookmark is a bookmark for any number of goroutines.
@@ -82,7 +77,7 @@ func (l *streamLog) checkLog(ctx context.Context) error {
 		if err != nil {
 			return fmt.Errorf("stream EB_%s: %w", l.name, err)
 		}
-		if read.isIn(info.State) && since(began) < answerTime { // the answer may have waited for a frozen process
+		if read.isIn(info.State, l.origin) && since(began) < answerTime { // the answer may have waited for a frozen process
 			return nil
 		}
 		time.Sleep(retryPause)

@@ -19,7 +19,8 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/pages"
 )
 
-// A takeover has the log of a frozen replica, whose streams another broker gets.
+// A takeover has the log of a frozen replica, whose streams are replaced by others with the same origin. That happens if
+// the servers get an earlier copy of their disks.
 type takeover struct {
 	t      *testing.T
 	url    string
@@ -36,12 +37,14 @@ func newTakeover(t *testing.T) *takeover {
 	return &takeover{t: t, url: url, frozen: l}
 }
 
-// replace starts from nothing. The new broker has a longer log, a page and these snapshots.
+// replace replaces the streams. They then have a longer log, a page and these snapshots.
 func (o *takeover) replace(snapshots ...string) {
 	t := o.t
 	for _, name := range []string{"EB_orders", "EBS_orders"} {
 		require.NoError(t, o.frozen.js.DeleteStream(testContext(t), name))
 	}
+	require.NoError(t, createStream(t.Context(), o.frozen.js, "EB_orders", o.frozen.subject(logSubject), 1,
+		o.frozen.origin.sequence(1)))
 	o.next = testLog(t, o.url)
 	fill(t, o.next, 12, 1)
 	for i, content := range snapshots {
@@ -130,8 +133,9 @@ func TestReplacedStreams_DuringAListing(t *testing.T) {
 }
 
 func TestCheckLog_DistrustsALateAnswer(t *testing.T) {
-	l := testLog(t, servers(t, 1, `mappings {"$JS.API.STREAM.INFO.EB_late": late}`).URL())
+	l := testLog(t, withMapping(t, "$JS.API.STREAM.INFO.EB_late", "late"))
 	l.name = "late"
+	l.origin = 0
 	l.read.advance(cluster.Entry{Position: 1})
 	state := `{"state": {"first_seq": 1, "last_seq": 1}}`
 	pause := answerTime
@@ -152,7 +156,7 @@ func TestBookmark(t *testing.T) {
 	read.advance(cluster.Entry{Position: 6, Time: at(40)}) // a clock went back
 	read.advance(cluster.Entry{Position: 4, Time: at(30)}) // after loading a snapshot
 	isIn := func(first uint64, firstTime int64, last uint64) bool {
-		return read.get().isIn(jetstream.StreamState{FirstSeq: first, FirstTime: at(firstTime), LastSeq: last})
+		return read.get().isIn(jetstream.StreamState{FirstSeq: first, FirstTime: at(firstTime), LastSeq: last}, 0)
 	}
 	assert.True(t, isIn(5, 50, 6))
 	assert.False(t, isIn(1, 51, 9), "a new log")

@@ -12,8 +12,8 @@ import (
 	"github.com/nats-io/nats.go"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/cluster/natsconfig"
 	"github.com/eventbroker/eventbroker/broker/internal/ctxerr"
-	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // A subject is the end of a NATS subject. Clients need permissions only for the first three.
@@ -25,8 +25,8 @@ const (
 	refusalSubject  subject = "answer.all.refusal" // why the servers refuse a replica
 	statusSubject   subject = "status"             // requests of Status
 	healthySubject  subject = "healthy"            // announcements of healthy replicas
-	logSubject      subject = "log"                // entries
-	snapshotSubject subject = "snapshot"           // prefix of the chunks and the index of snapshots
+	logSubject      subject = "log"                // entries; an origin follows
+	snapshotSubject subject = "snapshot"           // prefix of the pages and snapshots; an origin follows
 	replicaInbox    subject = "replica"            // prefix of what JetStream sends to replicas
 )
 
@@ -83,35 +83,9 @@ func newDialer(urls, name string, inbox subject, s Security, logger *slog.Logger
 	return d, nil
 }
 
-func (s Security) apply(o *nats.Options) error {
-	if s.Credentials != "" {
-		err := nats.UserCredentials(s.Credentials)(o)
-		if err == nil {
-			_, err = o.SignatureCB(nil) // reads the seed
-		}
-		if err != nil {
-			return invalid("credentials", "%v", err)
-		}
-	}
-	if s.CA != "" {
-		if err := nats.RootCAs(s.CA)(o); err != nil {
-			return invalid("ca", "%v", err)
-		}
-	}
-	if err := remote.CheckKeyPair(s.Certificate, s.Key); err != nil {
-		return err
-	}
-	if s.Certificate != "" {
-		if err := nats.ClientCert(s.Certificate, s.Key)(o); err != nil {
-			return invalid("certificate", "%v", err)
-		}
-	}
-	for _, option := range s.NATS {
-		if err := option(o); err != nil {
-			return invalid("nats", "%v", err)
-		}
-	}
-	return nil
+// apart returns a dialer whose denials do not count for this one.
+func (d *dialer) apart() *dialer {
+	return &dialer{name: d.name, hosts: d.hosts, options: d.options, logger: d.logger}
 }
 
 // dial tries each server once. It calls refused whenever a server denies the use of a subject.
@@ -120,6 +94,8 @@ func (d *dialer) dial(refused func(error)) (*nats.Conn, error) {
 	o.AsyncErrorCB = func(_ *nats.Conn, _ *nats.Subscription, err error) { // the default prints
 		switch {
 		case strings.Contains(err.Error(), `"`+refusalSubject.of(d.name)+`"`): // permissions for 0.1.0 may lack it
+		case errors.Is(err, nats.ErrPermissionViolation) && strings.Contains(err.Error(), natsconfig.SettingsSubject):
+			refused(errNoSettings)
 		case errors.Is(err, nats.ErrPermissionViolation),
 			// A client needs only its first subscription.
 			errors.Is(err, nats.ErrMaxSubscriptionsExceeded) && o.InboxPrefix == replicaInbox.of(d.name):

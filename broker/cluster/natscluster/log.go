@@ -24,7 +24,11 @@ const (
 	tailBuffer   = 64 << 10 // entries; the server's flow control limits their bytes
 )
 
-var errLostOnTheWay = errors.New("an entry was lost between the server and the replica")
+var (
+	errLostOnTheWay = errors.New("an entry was lost between the server and the replica")
+	errStalled      = errors.New("new entries do not arrive; the servers may lack a majority or disk space")
+	errMisplaced    = errors.New("JetStream places no consumer on that server")
+)
 
 // entryHeader marks the entries that replicas append. Replicas of 0.1.0 neither set nor read it.
 var entryHeader = nats.Header{entryHeaderKey: {"1"}}
@@ -36,10 +40,12 @@ type streamLog struct {
 	conn *nats.Conn
 	js   jetstream.JetStream
 	*dialer
+	origin             origin
 	entries, snapshots jetstream.Stream
 	missing            int // answers in a row that a stream does not exist
 	read               sharedBookmark
-	onlyLeaderOf       *jetstream.ClusterInfo // if set, Tail reads only that server's copy
+	settings           *settingsCheck // nil if the operator trusts the servers
+	onlyServer         string         // if set, consumers read only that server's copy
 
 	full       chan struct{}                      // see Refusals
 	receipts   atomic.Value                       // subject for the receipts of appends
@@ -48,12 +54,15 @@ type streamLog struct {
 	progressed atomic.Bool                        // an entry or a chunk came since the replica last checked
 }
 
+// subject returns the subject of the entries, or the prefix of the subjects in the stream of snapshots.
+func (l *streamLog) subject(s subject) string { return l.origin.subject(s, l.name) }
+
 func (l *streamLog) Append(data []byte) error {
 	l.appended.Store(true)
 	receipts, _ := l.receipts.Load().(string)
 	refusal := l.refusal.Swap(nil)
 	err := l.conn.PublishMsg(&nats.Msg{
-		Subject: logSubject.of(l.name),
+		Subject: l.subject(logSubject),
 		Reply:   receipts,
 		Header:  entryHeader,
 		Data:    data,
@@ -71,9 +80,36 @@ func (l *streamLog) Append(data []byte) error {
 
 func (l *streamLog) Refusals() <-chan struct{} { return l.full }
 
-// Tail creates a consumer for each call, which the server deletes when its subscription has ended.
-// It avoids the ordered consumer of nats.go, which can stall for minutes after a server is killed.
 func (l *streamLog) Tail(ctx context.Context, from uint64, each func(cluster.Entry) error) error {
+	t := &tail{log: l, from: l.origin.sequence(from)}
+	t.each = func(m *nats.Msg, meta *nats.MsgMetadata) error { return l.handleEntry(m, meta, each) }
+	return l.consume(ctx, l.entries, t)
+}
+
+func (l *streamLog) handleEntry(m *nats.Msg, meta *nats.MsgMetadata, each func(cluster.Entry) error) error {
+	e := cluster.Entry{
+		Position: l.origin.position(meta.Sequence.Stream),
+		Time:     meta.Timestamp,
+		Data:     m.Data,
+		Unmarked: m.Header.Get(entryHeaderKey) == "",
+	}
+	switch {
+	case m.Subject != l.subject(logSubject):
+		return fmt.Errorf("%w: stream EB_%s was deleted and created again", broker.ErrDamaged, l.name)
+	case l.read.get().isLater(e.Position, e.Time): // a replica that has dropped its state would not notice
+		return fmt.Errorf("%w: stream EB_%s was replaced or has lost its end: it has another entry %d",
+			broker.ErrDamaged, l.name, e.Position)
+	}
+	err := each(e)
+	if err == nil {
+		l.read.advance(e)
+	}
+	return err
+}
+
+// consume creates a consumer for each call, which the server deletes when its subscription has ended.
+// It avoids the ordered consumer of nats.go, which can stall for minutes after a server is killed.
+func (l *streamLog) consume(ctx context.Context, s jetstream.Stream, t *tail) error {
 	messages := make(chan *nats.Msg, tailBuffer)
 	inbox := l.conn.NewInbox()
 	receipts := l.conn.NewInbox()
@@ -85,8 +121,11 @@ func (l *streamLog) Tail(ctx context.Context, from uint64, each func(cluster.Ent
 		defer func() { _ = subscription.Unsubscribe() }() // fails only after Close
 	}
 	l.receipts.Store(receipts)
-	err := l.createConsumer(ctx, inbox, from)
-	t := tail{log: l, from: from, each: each}
+	err := l.createConsumer(ctx, s, inbox, t.from)
+	if err == nil && l.settings != nil {
+		// A restart of a server ends its consumers. So no call is answered before such a server has been asked.
+		err = l.settings.run(ctx, quietTime)
+	}
 	silence := time.NewTimer(3 * heartbeat)
 	for err == nil {
 		select {
@@ -110,13 +149,13 @@ func (l *streamLog) Tail(ctx context.Context, from uint64, each func(cluster.Ent
 	return err
 }
 
-func (l *streamLog) createConsumer(ctx context.Context, inbox string, from uint64) error {
+func (l *streamLog) createConsumer(ctx context.Context, s jetstream.Stream, inbox string, from uint64) error {
 	if !l.conn.IsConnected() {
 		return l.disconnected()
 	}
 	ctx, cancel := context.WithTimeout(ctx, 2*heartbeat) // short, because a dead server may have been chosen
 	defer cancel()
-	c, err := l.entries.CreatePushConsumer(ctx, jetstream.ConsumerConfig{
+	c, err := s.CreatePushConsumer(ctx, jetstream.ConsumerConfig{
 		DeliverSubject: inbox, DeliverPolicy: jetstream.DeliverByStartSequencePolicy, OptStartSeq: from,
 		AckPolicy: jetstream.AckNonePolicy, FlowControl: true, IdleHeartbeat: heartbeat,
 		Replicas: 1, MemoryStorage: true, InactiveThreshold: answerTime,
@@ -124,10 +163,12 @@ func (l *streamLog) createConsumer(ctx context.Context, inbox string, from uint6
 	if errors.Is(err, context.DeadlineExceeded) {
 		err = errors.New("JetStream does not answer")
 	}
-	if want := l.onlyLeaderOf; err == nil && want != nil && cmp.Or(c.CachedInfo().Cluster, want).Leader != want.Leader {
-		return errors.New("JetStream does not place the consumer on the leader")
+	if err == nil && l.onlyServer != "" {
+		if place := c.CachedInfo().Cluster; place == nil || place.Leader != l.onlyServer {
+			return errMisplaced
+		}
 	}
-	return l.checkDeleted(l.entries, err)
+	return l.checkDeleted(s, err)
 }
 
 // checkDeleted returns the error of a request, or [broker.ErrDamaged] if the stream stays missing.
@@ -139,7 +180,8 @@ func (l *streamLog) checkDeleted(s jetstream.Stream, err error) error {
 	}
 	l.missing++
 	if l.missing >= maxMissing {
-		return fmt.Errorf("%w: stream %s was deleted", broker.ErrDamaged, s.CachedInfo().Config.Name)
+		return fmt.Errorf("%w: stream %s was deleted, or the servers have lost their data; %s",
+			broker.ErrDamaged, s.CachedInfo().Config.Name, lossAdvice)
 	}
 	return err
 }
@@ -147,11 +189,11 @@ func (l *streamLog) checkDeleted(s jetstream.Stream, err error) error {
 // A tail handles the messages of one consumer.
 type tail struct {
 	log       *streamLog
-	from      uint64
-	each      func(cluster.Entry) error
+	from      uint64 // a sequence number
+	each      func(*nats.Msg, *nats.MsgMetadata) error
 	delivered uint64
 	idleBeats int
-	end       uint64 // the highest position in a receipt, or 0
+	end       uint64 // the highest sequence number in a receipt, or 0
 }
 
 // handleReceipt passes on a refusal. Other streams may send receipts, too: in another JetStream domain
@@ -183,11 +225,11 @@ func (t *tail) handleReceipt(m *nats.Msg) {
 // because a server that is behind may answer.
 func (t *tail) stalled() error {
 	if t.delivered > 0 || t.end == 0 || t.end >= t.from {
-		return errors.New("new entries do not arrive; the servers may lack a majority or disk space")
+		return errStalled
 	}
 	return fmt.Errorf("%w: stream EB_%s was replaced or has lost its end: it ends at entry %d, but had reached %d; "+
-		"bring back the right servers, or restore a backup of both streams",
-		broker.ErrDamaged, t.log.name, t.end, t.from)
+		"bring back the right servers, or restore a backup",
+		broker.ErrDamaged, t.log.name, t.log.origin.position(t.end), t.log.origin.position(t.from))
 }
 
 func (t *tail) deliver(m *nats.Msg) error {
@@ -204,21 +246,7 @@ func (t *tail) deliver(m *nats.Msg) error {
 	if t.delivered > 1 { // the replica reads the first entry for the second time
 		t.log.progressed.Store(true)
 	}
-	e := cluster.Entry{
-		Position: meta.Sequence.Stream,
-		Time:     meta.Timestamp,
-		Data:     m.Data,
-		Unmarked: m.Header.Get(entryHeaderKey) == "",
-	}
-	if t.log.read.get().isLater(e.Position, e.Time) { // a replica that has dropped its state would not notice
-		return fmt.Errorf("%w: stream EB_%s was replaced or has lost its end: it has another entry %d",
-			broker.ErrDamaged, t.log.name, e.Position)
-	}
-	err = t.each(e)
-	if err == nil {
-		t.log.read.advance(e)
-	}
-	return err
+	return t.each(m, meta)
 }
 
 // control handles flow control, heartbeats and the end of the consumer.

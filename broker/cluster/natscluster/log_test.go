@@ -18,22 +18,22 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/pages"
 )
 
-var errEnough = errors.New("enough")
-
+// testLog creates the streams if they are missing.
 func testLog(t *testing.T, url string) (l *streamLog) {
 	conn := plainConnection(t, url)
 	d, err := newDialer(url, "orders", replicaInbox, Security{}, slog.New(slog.DiscardHandler))
 	require.NoError(t, err)
 	eventually(t, func() bool {
-		l, err = (&opener{dialer: d}).open(t.Context(), conn)
-		return err == nil
+		c := creation{opener: &opener{dialer: d}, origin: newOrigin()}
+		l, err = c.checkServers(t.Context(), conn, func(err error) { t.Error(err) })
+		return err == nil && c.attempt(t.Context(), l) == nil
 	})
 	return l
 }
 
 func fill(t *testing.T, l *streamLog, entries, size int) {
 	for range entries {
-		_, err := l.js.Publish(testContext(t), logSubject.of("orders"), make([]byte, size))
+		_, err := l.js.Publish(testContext(t), l.subject(logSubject), make([]byte, size))
 		require.NoError(t, err)
 	}
 }

@@ -71,7 +71,7 @@ func TestLoad_UnreadableChunkIsNotAbsent(t *testing.T) {
 func TestLocate_NoticesAnUnreadableFirstChunk(t *testing.T) {
 	c := servers(t, 1, "")
 	w := &chunkWriter{ctx: t.Context(), log: testLog(t, c.URL())}
-	w.Subject = snapshotSubject.of("orders") + ".new"
+	w.Subject = w.log.subject(snapshotSubject) + ".new"
 	require.NoError(t, text("victim"+strings.Repeat("x", chunkSize))(w))
 	require.NoError(t, w.locate())
 	w.log = flipBit(t, c, "victim")
@@ -94,8 +94,7 @@ func TestGetPage_UnreadableIsLostUntilItIsStoredAgain(t *testing.T) {
 
 // A server that is behind answers like this while its stream has no leader.
 func TestCount_NeedsALeader(t *testing.T) {
-	c := servers(t, 1, `mappings {"$JS.API.STREAM.INFO.EBS_behind": behind}`)
-	l := testLog(t, c.URL())
+	l := testLog(t, withMapping(t, "$JS.API.STREAM.INFO.EBS_behind", "behind"))
 	_, err := l.conn.Subscribe("behind", func(m *nats.Msg) {
 		_ = m.Respond([]byte(`{"config": {"name": "EBS_behind"}, "state": {}, "cluster": {"name": "test"}}`))
 	})

@@ -12,6 +12,7 @@ package natscluster
 //	address.go     reads the URLs
 //	driver.go      lets At of package eventbroker connect
 //	connection.go  connects to the servers; lists the subjects
+//	security.go    reads the files for TLS and for logins
 //	transport.go   the client's requests
 //	inbox.go       tells the answers of replicas from other replies
 //	refusal.go     takes the servers' reasons to the callers
@@ -19,14 +20,18 @@ package natscluster
 //	announce.go    what replicas tell each other
 //	status.go      asks all replicas for their status
 //	opener.go      waits until the log can be opened
-//	server.go      checks the servers
-//	stream.go      creates and checks the streams
+//	create.go      creates the streams
+//	server.go      checks the version and the addresses of the servers
+//	settings.go    refuses servers that could lose or leak records
+//	stream.go      finds and checks the streams
+//	origin.go      makes the late requests for an earlier log harmless
 //	log.go         appends and tails
 //	snapshot.go    saves and loads
 //	pages.go       stores, lists and deletes pages
 //	message.go     reads a message, and tells an unreadable one from an absent one
-//	bookmark.go    keeps a replica away from the streams of another broker
-//	check.go       names the server that a check reads, and reads the snapshot and the log for it
+//	bookmark.go    tells whether the log is still the one that a replica has read
+//	check.go       reads the snapshot and the log for a check
+//	copies.go      reads the copy of each server for a check
 //	quota.go       asks whether a copy fits the servers
 
 import (
@@ -35,23 +40,11 @@ import (
 	"log/slog"
 	"time"
 
-	"github.com/nats-io/nats.go"
-
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/message"
 )
-
-// Security says how a process and the servers recognize each other. A user and password, or a
-// token, go into the URL: "tls://user:password@host".
-type Security struct {
-	Credentials string        // NATS credentials file, with a JWT and a seed
-	CA          string        // PEM file with the authorities that sign the servers' certificates
-	Certificate string        // PEM file with the certificate of this process
-	Key         string        // PEM file with the key of that certificate
-	NATS        []nats.Option // for other methods, for example [nats.Nkey]
-}
 
 // Options are the options of a connection. The zero value has the defaults.
 type Options struct {

@@ -2,6 +2,8 @@ package natscluster
 
 import (
 	"context"
+	"errors"
+	"fmt"
 	"log/slog"
 	"net"
 	"runtime"
@@ -28,6 +30,12 @@ func servers(t *testing.T, n int, config string) *natstest.Cluster {
 	return natstest.New(t, n, natstest.Options{Config: config})
 }
 
+// withMapping returns a server that passes the requests for a subject to another subject.
+func withMapping(t *testing.T, from, to string) string {
+	t.Parallel()
+	return natstest.New(t, 1, natstest.Options{Account: fmt.Sprintf("mappings {%q: %s}", from, to)}).URL()
+}
+
 func testContext(t *testing.T) context.Context {
 	ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
 	t.Cleanup(cancel)
@@ -39,7 +47,16 @@ func eventually(t *testing.T, condition func() bool) {
 	require.Eventually(t, condition, testTimeout, 10*time.Millisecond)
 }
 
+// tryReplica creates the cluster if it is missing, and starts a replica.
 func tryReplica(t *testing.T, url string, o ReplicaOptions) (*Replica, error) {
+	o.Logger = slog.New(slog.NewTextHandler(t.Output(), nil))
+	if err := Create(testContext(t), url, "orders", o); err != nil && !errors.Is(err, ErrExists) {
+		return nil, err
+	}
+	return onlyStart(t, url, o)
+}
+
+func onlyStart(t *testing.T, url string, o ReplicaOptions) (*Replica, error) {
 	o.Logger = slog.New(slog.NewTextHandler(t.Output(), nil))
 	r, err := StartReplica(testContext(t), url, "orders", o)
 	if err == nil {

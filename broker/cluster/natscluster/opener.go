@@ -13,12 +13,11 @@ import (
 	"github.com/eventbroker/eventbroker/broker/cluster"
 )
 
-// An opener opens the log of a starting replica, in as many attempts as it takes.
+// An opener connects a starting replica or [Create] to suitable servers, in as many attempts as it takes.
 type opener struct {
 	*dialer
 	ReplicaOptions
-	missing  int  // attempts in a row that did not find a stream; a starting server may err
-	creating bool // an attempt has asked for a new log, perhaps without getting the answer
+	missing int // attempts in a row that did not find a stream; a starting server may err
 }
 
 func newOpener(url, name string, o ReplicaOptions) (*opener, error) {
@@ -32,32 +31,19 @@ func newOpener(url, name string, o ReplicaOptions) (*opener, error) {
 	return &opener{dialer: d, ReplicaOptions: o}, nil
 }
 
-// Create creates the streams of a name if they are missing, so that replicas can have the option
-// NoCreate. It waits and fails like [StartReplica].
-func Create(ctx context.Context, url, name string, o ReplicaOptions) error {
-	o.NoCreate = false
-	opener, err := newOpener(url, name, o)
-	if err != nil {
-		return err
-	}
-	ctx, refuse := context.WithCancelCause(ctx)
-	defer refuse(nil)
-	l, err := opener.wait(ctx, refuse)
-	if err != nil {
-		return cmp.Or(endOfWait(ctx, "the streams are not ready"), err)
-	}
-	l.conn.Close()
-	return nil
-}
-
-// wait opens the log, and waits for servers that are starting. Each attempt connects anew, and so
-// may reach another server.
-func (o *opener) wait(ctx context.Context, refused func(error)) (*streamLog, error) {
+// wait returns the log when use has succeeded, and waits for servers that are starting. Each attempt connects anew, and
+// so may reach another server. It calls refused if the servers later refuse the replica, or the replica refuses them.
+func (o *opener) wait(
+	ctx context.Context, refused func(error), use func(context.Context, *streamLog) error,
+) (*streamLog, error) {
 	for logged := ""; ; {
 		conn, err := o.dial(refused)
 		if err == nil {
 			var l *streamLog
-			if l, err = o.open(ctx, conn); err == nil {
+			if l, err = o.checkServers(ctx, conn, refused); err == nil {
+				err = use(ctx, l)
+			}
+			if err == nil {
 				return l, nil
 			}
 			tellClients(conn, o.name, err)
@@ -76,54 +62,79 @@ func (o *opener) wait(ctx context.Context, refused func(error)) (*streamLog, err
 	}
 }
 
-// open checks the server, and checks or creates both streams.
-func (o *opener) open(ctx context.Context, conn *nats.Conn) (*streamLog, error) {
+// checkServers returns a log without its streams.
+func (o *opener) checkServers(ctx context.Context, conn *nats.Conn, refused func(error)) (*streamLog, error) {
 	version := conn.ConnectedServerVersion()
-	clustered := conn.ConnectedClusterName() != ""
 	enabled, _ := conn.ConnectedServerJetStream()
+	isAlone := runsAlone(conn)
 	if version == "" || !conn.IsConnected() {
 		return nil, nats.ErrDisconnected
 	}
 	if err := checkServer(version, enabled, conn.MaxPayload()); err != nil {
 		return nil, err
 	}
-	silent, err := o.checkAddresses(conn)
-	if err != nil {
-		return nil, err
-	}
-	copies := max(o.Copies, 1)
-	if clustered && o.Copies == 0 {
-		copies = 3
-	} else if !clustered && copies > 1 {
-		return nil, unsuitable("server: it runs alone, so it cannot keep %d copies", copies)
+	if isAlone && o.Copies > 1 {
+		return nil, unsuitable("server: it runs alone, so it cannot keep %d copies", o.Copies)
 	}
 	l := &streamLog{full: make(chan struct{}, 1), conn: conn, dialer: o.dialer}
-	if l.js, err = jetstream.New(conn); err == nil {
-		l.entries, err = o.openStream(ctx, l.js, "EB_"+o.name, logSubject.of(o.name), copies, &o.creating)
-	}
-	if err == nil {
-		// The replica may begin with a snapshot, and so never read the first entry.
-		l.read.advance(cluster.Entry{Time: l.entries.CachedInfo().State.FirstTime})
-		if o.creating {
-			o.creating = false
-			o.logger.Warn("created a new, empty log; if this broker had records, check the servers before you use it",
-				"stream", "EB_"+o.name, "copies", copies)
-		}
-		var created bool
-		l.snapshots, err = o.openStream(ctx, l.js, "EBS_"+o.name, snapshotSubject.of(o.name)+".*", copies, &created)
-		if created && l.entries.CachedInfo().State.FirstSeq > 1 {
-			o.logger.Warn("the snapshots are missing, and the log lacks its beginning; "+
-				"keep the running replicas alive, and see with `eventbroker check` what they have saved",
-				"stream", "EBS_"+o.name)
+	if !o.TrustServers {
+		l.settings = &settingsCheck{dialer: o.dialer, conn: conn, refuse: refused, greeted: map[serverRun]int{}}
+		if err := l.settings.runWithLogins(ctx); err != nil {
+			return nil, err
 		}
 	}
+	var err error
+	l.js, err = jetstream.New(conn)
+	return l, err
+}
+
+// copies returns how many servers must store each stream.
+func (o *opener) copies(conn *nats.Conn) int {
+	if o.Copies == 0 && !runsAlone(conn) {
+		return 3
+	}
+	return max(o.Copies, 1)
+}
+
+// open gives the log its streams, which must exist.
+func (o *opener) open(ctx context.Context, l *streamLog) error {
+	// A silent address is harmless here, because the streams show that this server is the right one.
+	if _, err := o.checkAddresses(l.conn); err != nil {
+		return err
+	}
+	err := l.findStreams(ctx, o.copies(l.conn))
 	if !errors.Is(err, jetstream.ErrStreamNotFound) {
 		o.missing = 0
+		return err
 	}
-	if err == nil && len(silent) > 0 {
-		o.logger.Warn(
-			"the server runs alone, and other addresses do not answer; servers there would have other records",
-			"addresses", silent)
+	if o.missing++; o.missing < maxMissing {
+		return err
 	}
-	return l, err
+	name := "EB_" + o.name
+	if l.entries != nil {
+		name = "EBS_" + o.name
+	}
+	return unsuitable("stream %s: it does not exist. At a first start, run `eventbroker replica --name %s --create`. "+
+		"Otherwise the data is lost or elsewhere, so do not create the stream; %s", name, o.name, lossAdvice)
+}
+
+// findStreams finds and checks both streams. If only the second one is missing, l.entries is set.
+func (l *streamLog) findStreams(ctx context.Context, copies int) (err error) {
+	if l.entries, err = findStream(ctx, l.js, "EB_"+l.name); err != nil {
+		return err
+	}
+	log := l.entries.CachedInfo()
+	l.origin = originOf(log.Config)
+	// The replica may begin with a snapshot, and so never read the first entry.
+	l.read.advance(cluster.Entry{Time: log.State.FirstTime})
+	if fault := streamFault(log.Config, l.subject(logSubject), copies); fault != "" {
+		return unsuitable("stream EB_%s: %s", l.name, fault)
+	}
+	if l.snapshots, err = findStream(ctx, l.js, "EBS_"+l.name); err != nil {
+		return err
+	}
+	if fault := streamFault(l.snapshots.CachedInfo().Config, l.subject(snapshotSubject)+".*", copies); fault != "" {
+		return unsuitable("stream EBS_%s: %s", l.name, fault)
+	}
+	return nil
 }

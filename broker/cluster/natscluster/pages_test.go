@@ -24,9 +24,9 @@ func TestPages_OutlastSnapshotsAndLeaveNoGarbage(t *testing.T) {
 	}
 	require.NoError(t, l.PutPage(ctx, "2-a", []byte("second")))
 	assert.EqualValues(t, 3, stateOf(t, l.snapshots).Msgs, "an intact page is stored once")
-	require.NoError(t, l.store(ctx, snapshotSubject.of("orders")+".KILLED", []byte("a chunk")))
+	require.NoError(t, l.store(ctx, l.subject(snapshotSubject)+".KILLED", []byte("a chunk")))
 
-	require.NoError(t, l.store(ctx, snapshotSubject.of("orders")+".*", []byte("stray")))
+	require.NoError(t, l.store(ctx, l.subject(snapshotSubject)+".*", []byte("stray")))
 
 	var newest pages.Snapshot
 	for i, content := range []string{"a", "b", "c"} {

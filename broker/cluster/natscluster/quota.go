@@ -55,7 +55,7 @@ func (t *transport) CheckSpace(ctx context.Context, size, peak int64) error {
 // quota that has space for the wanted bytes on each server.
 func (t *transport) askForQuota(ctx context.Context, wanted int64) (q quota, copies int64, err error) {
 	// It has a connection of its own, because a missing permission would end the transport.
-	d := &dialer{name: t.dialer.name, hosts: t.dialer.hosts, options: t.dialer.options}
+	d := t.dialer.apart()
 	ctx, refuse := context.WithCancelCause(ctx)
 	defer refuse(nil)
 	conn, err := d.dial(refuse)

@@ -23,9 +23,9 @@ type ReplicaOptions struct {
 	// Copies is how many servers store the log and the snapshots, from 1 through 5. The default is
 	// 3, or 1 on a server that runs alone. Existing streams must have at least as many.
 	Copies int
-	// NoCreate makes StartReplica fail with [ErrUnsuitable] if a stream is missing. Set it in
-	// production; otherwise a wrong address or a lost disk gives a new, empty broker.
-	NoCreate bool
+	// TrustServers vouches that each server syncs each write, and that no stranger can reach it. It is for servers that
+	// you cannot configure, as with hosted NATS. By default the replica asks them, and refuses an unsafe one.
+	TrustServers bool
 	// SnapshotBytes is how much the log grows before the replica saves a snapshot; the default is 16 MiB. If the last
 	// snapshot was larger, the log grows by that size. The cache of records has twice as many bytes.
 	SnapshotBytes int
@@ -46,17 +46,18 @@ type Replica struct {
 	calls   atomic.Pointer[nats.Subscription] // nil while it stands by
 	trust   atomic.Pointer[trust]             // nil until its first announcement
 
-	hasWarned bool // of a log that is not its own; only announce uses it
+	hasWarned  bool   // of a log that is not its own; only announce uses it
+	earlierLog streak // the announcements for an earlier log; only handleAnnouncement uses it
 
 	stop context.CancelCauseFunc
 	done chan struct{}
 	err  error // set before done is closed
 }
 
-// StartReplica makes this process a replica, and creates missing streams with a warning. It waits
-// for servers that are still starting, and returns when the replica has read the log. After that,
-// ctx has no effect. It fails with [ErrUnsuitable] if a server or stream could lose entries, and
-// with [broker.ErrDamaged] if the log is damaged or differs from the log of a running replica.
+// StartReplica makes this process a replica of a cluster that [Create] has made. It waits for servers that are still
+// starting, and returns when the replica has read the log. After that, ctx has no effect. It fails with [ErrUnsuitable]
+// if a stream is missing or a server or stream is unsafe, and with [broker.ErrDamaged] if the log is damaged or differs
+// from the log of a running replica.
 func StartReplica(ctx context.Context, url, name string, o ReplicaOptions) (*Replica, error) {
 	opener, err := newOpener(url, name, o)
 	if err != nil {
@@ -69,7 +70,7 @@ func StartReplica(ctx context.Context, url, name string, o ReplicaOptions) (*Rep
 	go func() {
 		defer close(r.done)
 		defer stop(nil)
-		r.log, r.err = opener.wait(life, stop)
+		r.log, r.err = opener.wait(life, stop, opener.open)
 		if r.err == nil {
 			r.core = cluster.NewReplica(r.log, cluster.ReplicaOptions{SnapshotBytes: o.SnapshotBytes, Logger: r.logger})
 			r.err = r.run(life, ready)
@@ -96,7 +97,8 @@ func (r *Replica) Close() error {
 }
 
 // Wait returns when the replica has stopped: nil after [Replica.Close], an error of
-// [cluster.Replica.Run], or the reason why the servers refuse the replica. Outages do not stop it.
+// [cluster.Replica.Run], the reason why the servers refuse the replica, or [ErrUnsuitable] if a server has come back
+// with unsafe settings. Outages do not stop it.
 func (r *Replica) Wait() error {
 	<-r.done
 	return r.err
@@ -133,6 +135,9 @@ func (r *Replica) run(ctx context.Context, ready chan<- struct{}) error {
 		return err
 	}
 	tasks.Go(func() { every(ctx, switchTime, r.watchProgress()) })
+	if s := r.log.settings; s != nil { // a server may return without ending the replica's connection or consumer
+		tasks.Go(func() { every(ctx, settingsInterval, func() { _ = s.runWithLogins(ctx) }) }) // a fault stops the replica
+	}
 	tasks.Go(func() {
 		select {
 		case <-r.core.Ready():
@@ -161,10 +166,6 @@ func (r *Replica) watchProgress() func() {
 
 func (r *Replica) handleCall(m *nats.Msg) {
 	if !r.trust.Load().isRecent() { // the client may belong to another broker; otherwise it asks again
-		return
-	}
-	if string(m.Data) == pageServerQuestion {
-		go r.tellPageServer(m)
 		return
 	}
 	r.core.Handle(m.Data, func(answer []byte) { r.reply(m, answer) })

@@ -12,6 +12,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/cluster"
+	"github.com/eventbroker/eventbroker/conformance/kit/natstest"
 )
 
 func TestReplica_OldestServes(t *testing.T) {
@@ -38,6 +39,7 @@ func (f onWrite) Write(p []byte) (int, error) {
 
 func TestReplica_WaitsForItsServer(t *testing.T) {
 	server := servers(t, 1, "").Servers[0]
+	natstest.Create(t, server.URL, "orders")
 	server.Kill()
 	start := onWrite(sync.OnceFunc(func() { _ = server.Start() }))
 	r, err := StartReplica(testContext(t), server.URL, "orders",
@@ -58,7 +60,7 @@ func truncatedLog(t *testing.T, url string) (l *streamLog, records int) {
 	b := connect(t, url, Security{})
 	_, err := b.Join("t", "g", "m")
 	require.NoError(t, err)
-	for l = testLog(t, url); records < 2 || stateOf(t, l.entries).FirstSeq < 3; records++ {
+	for l = testLog(t, url); records < 2 || stateOf(t, l.entries).FirstSeq < l.origin.sequence(3); records++ {
 		publish(t, b, strings.Repeat("x", 1<<20))
 	}
 	require.NoError(t, b.Close())
@@ -92,7 +94,12 @@ func TestReplica_RefusesANewLogWithOldSnapshots(t *testing.T) {
 	url := servers(t, 1, "").URL()
 	l, _ := truncatedLog(t, url)
 	require.NoError(t, l.js.DeleteStream(testContext(t), "EB_orders"))
-	_, err := tryReplica(t, url, ReplicaOptions{})
+	err := Create(testContext(t), url, "orders", ReplicaOptions{})
+	require.ErrorIs(t, err, ErrUnsuitable)
+	require.ErrorContains(t, err, "stream EB_orders: it is lost, because EBS_orders exists")
+
+	require.NoError(t, createStream(t.Context(), l.js, "EB_orders", l.subject(logSubject), 1, l.origin.sequence(1)))
+	_, err = onlyStart(t, url, ReplicaOptions{})
 	require.ErrorIs(t, err, broker.ErrDamaged)
 }
 
@@ -100,7 +107,8 @@ func TestReplica_StopsIfItsStreamIsDeleted(t *testing.T) {
 	r := startReplica(t, servers(t, 1, "").URL(), ReplicaOptions{})
 	defer time.AfterFunc(testTimeout, func() { _ = r.Close() }).Stop()
 	require.NoError(t, r.log.js.DeleteStream(testContext(t), "EB_orders"))
-	require.EqualError(t, r.Wait(), "damaged: stream EB_orders was deleted")
+	require.EqualError(t, r.Wait(),
+		"damaged: stream EB_orders was deleted, or the servers have lost their data; "+lossAdvice)
 }
 
 func stateOf(t *testing.T, s jetstream.Stream) jetstream.StreamState {

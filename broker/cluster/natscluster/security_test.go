@@ -21,6 +21,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/conformance/kit/natstest"
 )
 
 func writeFile(t *testing.T, data []byte) string {
@@ -41,7 +42,8 @@ func assertRefused(t *testing.T, url string, s Security, reason string) {
 	}
 }
 
-func TestSecurity_TLS(t *testing.T) {
+// selfSigned returns new files for the address 127.0.0.1. The certificate is its own authority.
+func selfSigned(t *testing.T) Security {
 	public, private, err := ed25519.GenerateKey(nil)
 	require.NoError(t, err)
 	self := &x509.Certificate{IPAddresses: []net.IP{{127, 0, 0, 1}}, NotAfter: time.Now().AddDate(1, 0, 0)}
@@ -50,14 +52,20 @@ func TestSecurity_TLS(t *testing.T) {
 	key, err := x509.MarshalPKCS8PrivateKey(private)
 	require.NoError(t, err)
 	ca := writeFile(t, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: certificate}))
-	s := Security{
+	return Security{
 		CA:          ca,
 		Certificate: ca,
 		Key:         writeFile(t, pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: key})),
 	}
+}
 
-	url := servers(t, 1,
-		fmt.Sprintf("tls {ca_file: %q, cert_file: %[1]q, key_file: %q, verify: true}", ca, s.Key)).URL()
+func withTLS(s Security) string {
+	return fmt.Sprintf("tls {ca_file: %q, cert_file: %q, key_file: %q, verify: true}", s.CA, s.Certificate, s.Key)
+}
+
+func TestSecurity_TLS(t *testing.T) {
+	s := selfSigned(t)
+	url := servers(t, 1, withTLS(s)).URL()
 	startReplica(t, url, ReplicaOptions{Security: s})
 	connect(t, url, s)
 	untrusted := "unknown authority"
@@ -65,7 +73,7 @@ func TestSecurity_TLS(t *testing.T) {
 		untrusted = "failed to verify certificate"
 	}
 	assertRefused(t, url, Security{}, untrusted)
-	assertRefused(t, url, Security{CA: ca}, "cannot connect")
+	assertRefused(t, url, Security{CA: s.CA}, "cannot connect")
 }
 
 // An identity is an operator, account or user of NATS.
@@ -94,7 +102,8 @@ func issue(t *testing.T, issuer *identity, kind nkeys.PrefixByte, claims string)
 	return made
 }
 
-func TestSecurity_Credentials(t *testing.T) {
+// withOperator returns a credentials file, and the options of a server that accepts it.
+func withOperator(t *testing.T) (Security, natstest.Options) {
 	const unlimited = `"subs":-1,"data":-1,"payload":-1,`
 	operator := issue(t, nil, nkeys.PrefixByteOperator, "")
 	system := issue(t, operator, nkeys.PrefixByteAccount, "")
@@ -104,49 +113,101 @@ func TestSecurity_Credentials(t *testing.T) {
 	require.NoError(t, err)
 	s := Security{Credentials: writeFile(t,
 		fmt.Appendf(nil, "---BEGIN---\n%s\n---END---\n---BEGIN---\n%s\n---END---\n", user.jwt, seed))}
+	return s, natstest.Options{
+		Config: fmt.Sprintf("operator: %q\nresolver: MEMORY\nsystem_account: %s\nresolver_preload {%[2]s: %q, %s: %q}",
+			operator.jwt, system.public, system.jwt, account.public, account.jwt),
+		WithoutAccounts: true,
+	}
+}
 
-	url := servers(t, 1,
-		fmt.Sprintf("operator: %q\nresolver: MEMORY\nsystem_account: %s\nresolver_preload {%[2]s: %q, %s: %q}",
-			operator.jwt, system.public, system.jwt, account.public, account.jwt)).URL()
-	startReplica(t, url, ReplicaOptions{Security: s})
+func TestSecurity_Credentials(t *testing.T) {
+	t.Parallel()
+	s, o := withOperator(t)
+	url := natstest.New(t, 1, o).URL()
+	startReplica(t, url, ReplicaOptions{Security: s, TrustServers: true})
 	connect(t, url, s)
 	assertRefused(t, url, Security{}, "Authorization Violation")
 }
 
-// Operators have copied these users from the guide of 0.1.0, so their permissions must stay sufficient.
-const releasedUsers = `
-    {user: client, password: $CLIENT_PASSWORD, permissions: {
-      subscribe: "eventbroker.orders.answer.>"
-      publish: "eventbroker.orders.call"
-    }}
-    {user: replica, password: $REPLICA_PASSWORD, permissions: {
-      subscribe: "eventbroker.orders.>"
-      publish: [
-        "eventbroker.orders.>", "$JS.FC.>",
-        "$JS.API.STREAM.*.EB_orders", "$JS.API.CONSUMER.CREATE.EB_orders.*",
-        "$JS.API.STREAM.*.EBS_orders", "$JS.API.STREAM.MSG.GET.EBS_orders"
-      ]
-    }}
-`
+// copyHere copies the files into the current folder, and returns their relative paths.
+func copyHere(t *testing.T, s Security) Security {
+	for name, path := range map[string]*string{"creds": &s.Credentials, "ca": &s.CA, "cert": &s.Certificate, "key": &s.Key} {
+		if *path != "" {
+			content, err := os.ReadFile(*path)
+			require.NoError(t, errors.Join(err, os.WriteFile(name, content, 0o600)))
+			*path = name
+		}
+	}
+	return s
+}
 
-func TestSecurity_PermissionsOfTheGuide(t *testing.T) {
-	url := servers(t, 1,
-		"CLIENT_PASSWORD: secret\nREPLICA_PASSWORD: secret\nauthorization {users: ["+releasedUsers+"]}").URL()
-	guide, err := os.ReadFile("../../docs/cluster-operations.md")
-	require.NoError(t, err)
-	assert.Contains(t, string(guide), releasedUsers)
+// CL-22
+func TestSecurity_AConnectionComesBackWithoutItsFiles(t *testing.T) {
+	login, o := withOperator(t)
+	files := selfSigned(t)
+	files.Credentials = login.Credentials
+	o.Config += "\n" + withTLS(files)
+	c := natstest.New(t, 1, o)
+	folder := t.TempDir()
+	t.Chdir(folder)
+	s := copyHere(t, files)
+	t.Setenv("SECRETS", folder)
+	s.Credentials = "$SECRETS/creds"
+	startReplica(t, c.URL(), ReplicaOptions{Security: s, TrustServers: true})
+	b := connect(t, c.URL(), s)
+
+	for offset, change := range []func(){
+		func() { // to a folder with other valid files of the same names
+			other, _ := withOperator(t)
+			wrong := selfSigned(t)
+			wrong.Credentials = other.Credentials
+			elsewhere := t.TempDir()
+			t.Chdir(elsewhere)
+			t.Setenv("SECRETS", elsewhere)
+			copyHere(t, wrong)
+		},
+		func() { // as in the middle of a renewal
+			for _, name := range []string{"creds", "ca", "key"} {
+				require.NoError(t, os.Truncate(filepath.Join(folder, name), 20))
+			}
+		},
+		func() { require.NoError(t, os.RemoveAll(folder)) },
+	} {
+		change()
+		c.Servers[0].Kill()
+		require.NoError(t, c.Servers[0].Start())
+		require.Equal(t, offset, publish(t, b, "a"))
+	}
+	require.NoError(t, b.Close())
+}
+
+// CL-22
+func TestSecurity_AConnectionUsesRenewedFiles(t *testing.T) {
+	s := selfSigned(t)
+	c := servers(t, 1, withTLS(s))
+	startReplica(t, c.URL(), ReplicaOptions{Security: s})
+	b := connect(t, c.URL(), s)
+	renewed := selfSigned(t)
+	c.Servers[0].Kill()
+	require.NoError(t, errors.Join(os.Rename(renewed.CA, s.CA), os.Rename(renewed.Key, s.Key), c.Servers[0].Start()))
+	require.Equal(t, 0, publish(t, b, "a"))
+}
+
+func TestSecurity_PrintedPermissions(t *testing.T) {
+	t.Parallel()
+	url := natstest.New(t, 1, natstest.Options{Logins: "orders"}).URL()
 	as := func(user string) string { return strings.Replace(url, "//", "//"+user+"@", 1) }
 	assertRefused(t, as("client:secret2"), Security{}, "Authorization Violation")
 
 	r := startReplica(t, as("replica:secret"), ReplicaOptions{SnapshotBytes: 1})
 	attacker := plainConnection(t, as("client:secret"))
-	for _, reply := range []string{logSubject.of("orders"), clientInbox.of("orders") + "."} {
+	for _, reply := range []string{r.log.subject(logSubject), clientInbox.of("orders") + "."} {
 		require.NoError(t, errors.Join(attacker.PublishRequest(callSubject.of("orders"), reply, nil), attacker.Flush()))
 	}
 	b := connect(t, as("client:secret"), Security{})
 	entries, err := r.log.js.Stream(testContext(t), "EB_orders")
 	require.NoError(t, err)
-	for n := 0; n < 4 || stateOf(t, entries).FirstSeq < 2; n++ { // needs flow control, snapshots and purging
+	for n := 0; n < 4 || stateOf(t, entries).FirstSeq < r.log.origin.sequence(2); n++ { // needs flow control, snapshots and purging
 		publish(t, b, strings.Repeat("x", 1<<20))
 	}
 	peeked, err := b.Peek("t", "", 0, 0, 1) // a query with a long answer

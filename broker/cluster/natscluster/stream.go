@@ -11,8 +11,8 @@ import (
 	"github.com/eventbroker/eventbroker/broker/cluster"
 )
 
-// ErrUnsuitable means that a server or stream is configured so that it could lose or refuse
-// entries. The text says what to change.
+// ErrUnsuitable means that a stream is missing, or that a server or stream is configured so that it could lose, leak or
+// refuse entries. The text says what to change.
 var ErrUnsuitable = errors.New("unsuitable")
 
 func unsuitable(format string, values ...any) error {
@@ -29,44 +29,32 @@ var remedies = map[jetstream.ErrorCode]string{
 	10120: "the account has no limits for this number of copies; see --copies",
 }
 
-func (o *opener) openStream(
-	ctx context.Context, js jetstream.JetStream, name, subject string, copies int, creating *bool,
-) (jetstream.Stream, error) {
+// lossAdvice is for a stream that has existed.
+const lossAdvice = "check the name, the address, the account, and the servers' folders and volumes, or restore a backup"
+
+// findStream fails with [jetstream.ErrStreamNotFound] if the stream is missing.
+func findStream(ctx context.Context, js jetstream.JetStream, name string) (jetstream.Stream, error) {
 	ctx, cancel := context.WithTimeout(ctx, answerTime)
 	defer cancel()
 	s, err := js.Stream(ctx, name)
-	hint := ""
-	switch {
-	case !errors.Is(err, jetstream.ErrStreamNotFound):
-	case !o.NoCreate:
-		*creating = true
-		hint = fmt.Sprintf(" (servers needed to create it: %d)", copies)
-		s, err = js.CreateStream(ctx, jetstream.StreamConfig{Name: name, Subjects: []string{subject}, Replicas: copies,
-			Storage: jetstream.FileStorage, Discard: jetstream.DiscardNew, DenyDelete: true})
-	case o.missing < maxMissing:
-		o.missing++
-		return nil, fmt.Errorf("stream %s: %w", name, err)
-	default:
-		return nil, unsuitable(
-			"stream %s: it does not exist; check the name, the address, the account and the servers' folders, "+
-				"restore a backup, or for a new name, run eventbroker replica --create once", name)
-	}
-	if errors.Is(err, jetstream.ErrJetStreamNotEnabledForAccount) {
-		return nil, unsuitable("account: JetStream is off for it")
-	}
-	if refusal, ok := errors.AsType[*jetstream.APIError](err); ok && remedies[refusal.ErrorCode] != "" {
-		return nil, unsuitable("stream %s: %s; %s", name, describe(refusal), remedies[refusal.ErrorCode])
-	}
 	if err != nil {
-		return nil, fmt.Errorf("stream %s%s: %w", name, hint, err)
-	}
-	if fault := streamFault(s.CachedInfo().Config, subject, copies); fault != "" {
-		return nil, unsuitable("stream %s: %s", name, fault)
+		return nil, streamError(name, err)
 	}
 	// Otherwise nats.go would read directly, which a server that is behind may answer, and which needs another
 	// permission.
 	s.CachedInfo().Config.AllowDirect = false
 	return s, nil
+}
+
+// streamError returns the error for a failed request about a stream.
+func streamError(name string, err error) error {
+	if errors.Is(err, jetstream.ErrJetStreamNotEnabledForAccount) {
+		return unsuitable("account: JetStream is off for it")
+	}
+	if refusal, ok := errors.AsType[*jetstream.APIError](err); ok && remedies[refusal.ErrorCode] != "" {
+		return unsuitable("stream %s: %s; %s", name, describe(refusal), remedies[refusal.ErrorCode])
+	}
+	return fmt.Errorf("stream %s: %w", name, err)
 }
 
 // streamFault returns what is wrong with a stream, or "".

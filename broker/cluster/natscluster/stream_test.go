@@ -29,7 +29,7 @@ func TestCheck_Server(t *testing.T) {
 		"cannot keep 3 copies":      {"", 3},
 	} {
 		t.Run(reason, func(t *testing.T) {
-			_, err := tryReplica(t, servers(t, 1, c.config).URL(), ReplicaOptions{Copies: c.copies})
+			_, err := tryReplica(t, servers(t, 1, c.config).URL(), ReplicaOptions{Copies: c.copies, TrustServers: true})
 			assert.ErrorIs(t, err, ErrUnsuitable)
 			assert.ErrorContains(t, err, reason)
 		})
@@ -65,24 +65,14 @@ func TestCheck_Stream(t *testing.T) {
 	}
 }
 
-// leaderless fails to find a stream with its error, and cannot create a stream.
-type leaderless struct {
-	jetstream.JetStream
-	err error
-}
-
-func (l leaderless) Stream(context.Context, string) (jetstream.Stream, error) { return nil, l.err }
+// leaderless cannot create a stream.
+type leaderless struct{ jetstream.JetStream }
 
 func (leaderless) CreateStream(context.Context, jetstream.StreamConfig) (jetstream.Stream, error) {
 	return nil, context.DeadlineExceeded
 }
 
-func TestOpenStream_NamesTheNeededServersOnlyForANewStream(t *testing.T) {
-	for found, want := range map[error]string{
-		context.DeadlineExceeded:    "stream EB_a: ",
-		jetstream.ErrStreamNotFound: "stream EB_a (servers needed to create it: 3): ",
-	} {
-		_, err := new(opener).openStream(t.Context(), leaderless{err: found}, "EB_a", "a", 3, new(bool))
-		assert.ErrorContains(t, err, want)
-	}
+func TestCreateStream_NamesTheNeededServers(t *testing.T) {
+	assert.ErrorContains(t, createStream(t.Context(), leaderless{}, "EB_a", "a", 3, 1),
+		"stream EB_a (servers needed to create it: 3): ")
 }

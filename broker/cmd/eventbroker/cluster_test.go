@@ -15,6 +15,7 @@ import (
 
 func TestCluster_CreateLikeAt(t *testing.T) {
 	server := natstest.New(t, 1, natstest.Options{}).URL()
+	natstest.Create(t, server, "shop")
 	replica, err := natscluster.StartReplica(t.Context(), server, "shop", natscluster.ReplicaOptions{})
 	require.NoError(t, err)
 	t.Cleanup(func() { assert.NoError(t, replica.Close()) })
@@ -22,7 +23,8 @@ func TestCluster_CreateLikeAt(t *testing.T) {
 }
 
 func TestCluster_Commands(t *testing.T) {
-	server := natstest.New(t, 1, natstest.Options{}).URL()
+	server := natstest.New(t, 1, natstest.Options{Logins: "shop"}).URL()
+	natstest.Create(t, server, "shop")
 	replica, err := natscluster.StartReplica(t.Context(), server, "shop", natscluster.ReplicaOptions{})
 	require.NoError(t, err)
 	t.Cleanup(func() { assert.NoError(t, replica.Close()) })
@@ -41,7 +43,7 @@ func TestCluster_Commands(t *testing.T) {
 	f.makeTrouble()
 	f.checkTrouble(troubleText(t))
 
-	withPassword := ok(t, "status", strings.Replace(address, "://", "://me:secret@", 1))
+	withPassword := ok(t, "status", natstest.As("admin", address))
 	assert.Contains(t, withPassword, "eventbroker peek "+shellWord(strings.Replace(address, "://", "://***@", 1)))
 	assert.NotContains(t, withPassword, "secret")
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"os"
+	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -22,10 +23,11 @@ in use; then it grows meanwhile, as during a backup.
 
 For a cluster, a replica reads all pages, the newest snapshot and the log after it, while
 the clients go on. It stores a lost page again if its cache has a copy. Of several
-servers, it reads only each stream's leader, and check names the leader of EBS_NAME.
+servers, it reads the copy of each.
 
-It exits with 0 if the broker is sound, and with 3 if it is damaged. Pages that the disk
-cannot read count as damaged. --json has the field damaged, and the complete lists.`,
+It exits with 0 if the broker is sound, with 3 if it is damaged, and with 1 if a part
+is out of reach, such as a server that is down. Pages that the disk cannot read count
+as damaged. --json has the field damaged, and the complete lists.`,
 		Example: `  eventbroker check orders.db
   eventbroker check nats://127.0.0.1:4222/orders
   eventbroker check /backups/orders.backup --json`,
@@ -42,7 +44,7 @@ cannot read count as damaged. --json has the field damaged, and the complete lis
 			if err != nil {
 				return err
 			}
-			a.report(newDamageReport(r), "%s%s", describeServer(r), a.describeCheck(h, r))
+			a.report(newDamageReport(r), "%s%s", describeCopies(r), a.describeCheck(h, r))
 			if len(r.Faults) > 0 {
 				return exit(exitProblem)
 			}
@@ -60,19 +62,41 @@ func parseDamaged(argument string) (home, error) {
 	return h, err
 }
 
-// describeServer returns a line with a line feed, or "".
-func describeServer(r transfer.Report) string {
-	if r.Server == "" {
+// describeCopies returns lines, each with a line feed.
+func describeCopies(r transfer.Report) (text string) {
+	for _, c := range r.Copies {
+		if len(c.Faults) > 0 {
+			text += fmt.Sprintf("The copy on server %s is damaged.\n", admin.Printable(c.Server))
+		} else if c.Unread == "" {
+			text += fmt.Sprintf("The copy on server %s is sound.\n", admin.Printable(c.Server))
+		}
+	}
+	for _, part := range r.Unread {
+		text += fmt.Sprintf("Could not read %s\n", admin.Printable(part))
+	}
+	return text
+}
+
+// describeRepair returns the steps for a cluster with both a sound and a damaged copy. Otherwise it returns "".
+func describeRepair(h home, r transfer.Report) string {
+	sound := slices.IndexFunc(r.Copies, func(c transfer.ServerCopy) bool { return len(c.Faults) == 0 && c.Unread == "" })
+	if sound < 0 || !slices.ContainsFunc(r.Copies, func(c transfer.ServerCopy) bool { return len(c.Faults) > 0 }) {
 		return ""
 	}
-	return fmt.Sprintf("Checked the copy on server %s.\n", admin.Printable(r.Server))
+	return fmt.Sprintf("%s\nKeep the replicas running, and let a sound copy lead:\n"+
+		"  nats stream cluster step-down EB_%s --preferred %s\n"+
+		"  nats stream cluster step-down EBS_%[2]s --preferred %[3]s\n"+
+		"Then stop one damaged server, start it with an empty folder, and check again until its copy is sound.",
+		describeFaults(h, r.Faults), h.name, shellWord(r.Copies[sound].Server))
 }
 
 func (a *app) describeCheck(h home, r transfer.Report) string {
 	contents := listContents(transfer.Summary{Event: r.Event, Message: r.Message})
-	switch {
+	switch repair := describeRepair(h, r); {
 	case len(r.Faults) == 0:
 		return fmt.Sprintf("%s is sound.%s", h, contents)
+	case repair != "":
+		return repair
 	case r.Event == nil && r.Message == nil && h.isCluster():
 		return r.Faults[0] + "\nNothing can be salvaged. Restore a backup that is sound."
 	case r.Event == nil && !h.isCluster():
@@ -80,11 +104,8 @@ func (a *app) describeCheck(h home, r transfer.Report) string {
 	}
 	text := describeDamage(h, r.Damage) + "\nA salvage keeps:" + contents
 	if h.isCluster() {
-		return fmt.Sprintf("%s\n\nIf you have several servers, another may have a sound copy. To try one, run this, "+
-			"and check again after ten seconds:\n  nats stream cluster step-down EB_%s\n"+
-			"  nats stream cluster step-down EBS_%[2]s\n"+
-			"Otherwise stop the senders and workers, start replicas with --name %[2]s-new, and run:\n  %s",
-			text, h.name, a.commandLine("salvage", h, []string{h.String() + "-new"}))
+		return fmt.Sprintf("%s\n\nStop the senders and workers, create a cluster with --name %s-new, start its replicas, "+
+			"and run:\n  %s", text, h.name, a.commandLine("salvage", h, []string{h.String() + "-new"}))
 	}
 	return text + "\n\nTo make a sound file, stop all programs that use this one, and run:\n  " +
 		a.commandLine("salvage", h, []string{freePath(h.path + ".new")})

@@ -22,13 +22,6 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/kit/natstest"
 )
 
-const clientAndAdmin = `authorization {users: [
-  {user: admin, password: secret}
-  {user: client, password: secret, permissions: {
-    subscribe: "eventbroker.shop.answer.>", publish: "eventbroker.shop.call"
-  }}
-]}`
-
 // damagePage waits for a page with this text, and replaces it by garbage.
 func damagePage(t *testing.T, url, text string) {
 	conn, err := nats.Connect(url)
@@ -56,8 +49,9 @@ func damagePage(t *testing.T, url, text string) {
 
 // MV-06, CL-15. Each record has a page of its own.
 func TestCluster_ALostPage(t *testing.T) {
-	server := natstest.New(t, 1, natstest.Options{Config: clientAndAdmin}).URL()
-	as := func(user string) string { return strings.Replace(server, "//", "//"+user+":secret@", 1) }
+	server := natstest.New(t, 1, natstest.Options{Logins: "shop"}).URL()
+	as := func(user string) string { return natstest.As(user, server) }
+	natstest.Create(t, server, "shop")
 	replica, err := natscluster.StartReplica(t.Context(), as("admin"), "shop",
 		natscluster.ReplicaOptions{SnapshotBytes: 16 << 10, Logger: slog.New(slog.DiscardHandler)})
 	require.NoError(t, err)

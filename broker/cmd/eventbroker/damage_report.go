@@ -31,13 +31,16 @@ func newDamageReport(r transfer.Report) damageReport {
 	return damageReport{len(r.Faults) > 0, r}
 }
 
-// describeDamage returns paragraphs, each with a line feed at its end.
-func describeDamage(h home, d transfer.Damage) string {
-	faults := d.Faults
+func describeFaults(h home, faults []string) string {
 	if len(faults) > shownFaults {
 		faults = append(faults[:shownFaults:shownFaults], "and "+figure.Number(len(faults)-shownFaults)+" more")
 	}
-	text := paragraph(h.String()+" is damaged:", faults)
+	return paragraph(h.String()+" is damaged:", faults)
+}
+
+// describeDamage returns paragraphs, each with a line feed at its end.
+func describeDamage(h home, d transfer.Damage) string {
+	text := describeFaults(h, d.Faults)
 	lost, ofHistory := listLost(d)
 	switch {
 	case len(lost) > 0:

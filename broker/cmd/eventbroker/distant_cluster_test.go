@@ -65,6 +65,7 @@ func TestCluster_ManyFailingRecordsOnADistantServer(t *testing.T) {
 	}
 	const failing, apart = 1000, 25
 	url := natstest.New(t, 1, natstest.Options{}).URL()
+	natstest.Create(t, url, "shop")
 	start := func(url string) *natscluster.Replica {
 		o := natscluster.ReplicaOptions{Logger: slog.New(slog.DiscardHandler)}
 		replica, err := natscluster.StartReplica(t.Context(), url, "shop", o)

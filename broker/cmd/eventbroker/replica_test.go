@@ -10,6 +10,6 @@ import (
 func TestReplica_HasItsOwnHelp(t *testing.T) {
 	assert.Contains(t, ok(t, "--help"), "run a replica")
 	help := ok(t, "help", "replica")
-	assert.Contains(t, help, "eventbroker replica --name orders --no-create")
+	assert.Contains(t, help, "eventbroker replica --name orders --create")
 	assert.Contains(t, help, "--snapshot-bytes BYTES")
 }

@@ -66,6 +66,7 @@ func benchHome(b *testing.B, home string) (address string, open func() *event.Br
 		return path, func() *event.Broker { return keep(file.Open(path, file.Options{NoSync: true})) }
 	}
 	server := natstest.New(b, 1, natstest.Options{}).URL()
+	natstest.Create(b, server, "shop")
 	replica, err := natscluster.StartReplica(b.Context(), server, "shop", natscluster.ReplicaOptions{})
 	require.NoError(b, err)
 	b.Cleanup(func() { require.NoError(b, replica.Close()) })

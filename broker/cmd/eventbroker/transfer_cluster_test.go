@@ -5,6 +5,7 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -37,6 +38,7 @@ func TestTransfer_HasTheLibrarysTimeoutForACluster(t *testing.T) {
 // threeServers returns servers with a replica, and the address of their broker.
 func threeServers(t *testing.T) (*natstest.Cluster, string) {
 	c := natstest.New(t, 3, natstest.Options{})
+	natstest.Create(t, c.URL(), "shop")
 	replica, err := natscluster.StartReplica(t.Context(), c.URL(), "shop",
 		natscluster.ReplicaOptions{Logger: slog.New(slog.DiscardHandler)})
 	require.NoError(t, err)
@@ -47,11 +49,33 @@ func threeServers(t *testing.T) (*natstest.Cluster, string) {
 	return c, address
 }
 
-func TestCluster_CheckNamesItsServer(t *testing.T) {
+// MV-06
+func TestCluster_CheckExitsWithZeroOnlyAfterAllCopies(t *testing.T) {
 	t.Parallel()
-	_, address := threeServers(t)
-	assert.Regexp(t, `^Checked the copy on server server[012]\.\n.* is sound`, ok(t, "check", address))
+	c, address := threeServers(t)
+	assert.Regexp(t, `^(The copy on server server[012] is sound\.\n){3}.* is sound`, ok(t, "check", address))
 	assert.Regexp(t, `"server": ?"server[012]"`, ok(t, "check", address, "--json"))
+
+	c.Servers[2].Kill()
+	var r result
+	require.Eventually(t, func() bool { // the others may not know yet that it is down
+		r = run(t, "check", address)
+		assert.Equal(t, exitFailed, r.code)
+		return strings.Contains(r.err, "could not read the copy on server server2: the server is down")
+	}, 2*time.Minute, 10*time.Millisecond)
+	assert.Empty(t, r.out)
+}
+
+func TestCheck_SaysHowToRepairACopy(t *testing.T) {
+	h := home{name: "shop"}
+	r := transfer.Report{Damage: transfer.Damage{Faults: []string{"a fault"}}, Event: &transfer.Contents{},
+		Copies: []transfer.ServerCopy{
+			{Server: "a", Faults: []string{"a fault"}}, {Server: "b", Unread: "it is down"}, {Server: "c"},
+		}}
+	assert.Equal(t, "The copy on server a is damaged.\nThe copy on server c is sound.\n", describeCopies(r))
+	assert.Contains(t, describeRepair(h, r), "step-down EBS_shop --preferred c\n")
+	r.Copies = r.Copies[:2]
+	assert.Empty(t, describeRepair(h, r))
 }
 
 func TestCluster_TransfersOutlastAnElection(t *testing.T) {

@@ -110,6 +110,10 @@ func (l *memoryLog) ListPages(context.Context) (names []string, _ error) {
 
 func (*memoryLog) CheckStart(context.Context, uint64) error { return nil }
 
+func (*memoryLog) CheckCopies(context.Context, cluster.CopyCheck) ([]cluster.Copy, error) {
+	return nil, nil
+}
+
 func (*memoryLog) Refusals() <-chan struct{} { return nil }
 
 func (*memoryLog) CountsLate() bool { return false }

@@ -27,13 +27,16 @@ import (
 
 const help = `Runs the brokers of a cluster, and answers their clients.
 
+  %[1]s --name orders --create     create the cluster, once, and exit
   %[1]s --name orders              run until SIGTERM or Ctrl-C
   %[1]s --name orders --status     list the replicas that run
 
-In production, create the log once, so that a lost log is never replaced:
+A replica refuses a NATS server that does not sync each write, that does not say,
+or that other machines can reach without a login. These print a safe nats.conf:
+for one server on this machine, and for one of three with logins and TLS.
 
-  %[1]s --name orders --create
-  %[1]s --name orders --no-create
+  %[1]s --print-config
+  %[1]s --print-config --name orders --host 10.0.0.1
 
 To change max_bytes of the event broker, run this once, beside the running replicas.
 The log keeps the limit. A lower limit must be above what the broker stores.
@@ -49,9 +52,10 @@ Options:
 %[2]s
 Exit status:
   0  stopped by a signal; with --status, a replica is healthy; with --create,
-     the log exists; with --max-bytes, the broker has that limit
+     the cluster is new; with --max-bytes, the broker has that limit
   1  the servers refuse the replica, or it cannot listen; with --status, no
-     replica is healthy; with --max-bytes, the change is refused or unconfirmed
+     replica is healthy; with --create, the cluster exists, or the servers are not
+     ready within a minute; with --max-bytes, the change is refused or unconfirmed
   2  wrong arguments
   3  restarting does not help: a server or stream is unsuitable, or the log is
      missing, damaged, of a newer format, or differs from another replica's
@@ -98,13 +102,16 @@ func Run(ctx context.Context, program string, arguments []string, out io.Writer)
 	server := flags.String("server", "",
 		"`URL` of a NATS server, or several with commas (default $NATS_URL, or nats://127.0.0.1:4222)")
 	status := flags.Bool("status", false, "list the replicas and exit")
-	create := flags.Bool("create", false, "create the log if it is missing, and exit")
-	flags.BoolVar(&o.NoCreate, "no-create", false, "fail if the log is missing, instead of creating an empty one")
+	create := flags.Bool("create", false, "create the streams of a new cluster, and exit")
+	printsConfig := flags.Bool("print-config", false, "print the configuration of a NATS server, and exit")
+	host := flags.String("host", "", "with --print-config, the `HOST` of one of three servers")
 	maxBytes := flags.Int64("max-bytes", 0, "let the running cluster's event broker store this many `BYTES`, and exit")
 	listen := flags.String("listen", "", "serve /metrics and /healthz on `HOST:PORT`, without authentication")
 	flags.IntVar(&o.Copies, "copies", 0, "store the data on `N` servers (default 3, or 1 on a server that runs alone)")
 	flags.IntVar(&o.SnapshotBytes, "snapshot-bytes", 0,
 		"save a snapshot after this many `BYTES` of log (default 16777216)")
+	flags.BoolVar(&o.TrustServers, "trust-servers", false,
+		"vouch that the servers sync each write and admit no stranger, as for hosted NATS")
 	flags.StringVar(&o.Security.Credentials, "credentials", "", "NATS credentials `FILE`")
 	flags.StringVar(&o.Security.CA, "ca", "", "PEM `FILE` with the authorities to trust")
 	flags.StringVar(&o.Security.Certificate, "certificate", "", "PEM `FILE` with the replica's TLS certificate")
@@ -124,12 +131,16 @@ func Run(ctx context.Context, program string, arguments []string, out io.Writer)
 		_, err = fmt.Fprintln(out, program, "version", version.Number)
 	case flags.NArg() > 0:
 		return usagef("every argument must belong to an option, such as --name")
+	case *printsConfig:
+		err = printConfig(flags, *name, *host, out)
+	case flags.Changed("host"):
+		return usagef("--host needs --print-config; a replica finds its servers through --server")
 	case *name == "":
 		return usagef("--name is required")
 	case flags.Changed("server") && *server == "":
 		return usagef("--server is empty; give a URL, or leave the option out")
-	case *create && (o.NoCreate || *status):
-		return usagef("--create excludes --no-create and --status")
+	case *create && *status:
+		return usagef("--create excludes --status")
 	case *listen != "" && (*create || *status):
 		return usagef("--listen excludes --create and --status")
 	case flags.Changed("max-bytes"):
@@ -137,10 +148,7 @@ func Run(ctx context.Context, program string, arguments []string, out io.Writer)
 			err = setMaxBytes(ctx, url, *name, o.Security, *maxBytes, out)
 		}
 	case *create:
-		err = natscluster.Create(ctx, url, *name, o)
-		if err != nil && ctx.Err() != nil {
-			return errors.New("interrupted; run --create again")
-		}
+		err = createCluster(ctx, url, *name, o, out)
 	case *status:
 		err = printStatus(ctx, url, *name, o.Security, out)
 	default:

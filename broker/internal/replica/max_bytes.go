@@ -17,7 +17,7 @@ import (
 // checkMaxBytes validates a command line with --max-bytes. The flag starts no replica, because each restart would
 // otherwise bring back the limit of its start script.
 func checkMaxBytes(flags *pflag.FlagSet, limit int64) error {
-	for _, other := range []string{"status", "create", "no-create", "listen", "copies", "snapshot-bytes"} {
+	for _, other := range []string{"status", "create", "listen", "copies", "snapshot-bytes"} {
 		if flags.Changed(other) {
 			return usagef("--max-bytes excludes --%s, because it only changes a running cluster and exits", other)
 		}

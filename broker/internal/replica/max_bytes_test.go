@@ -17,6 +17,7 @@ import (
 // CL-13
 func TestMaxBytes_ChangesARunningCluster(t *testing.T) {
 	url := natstest.New(t, 1, natstest.Options{}).URL()
+	natstest.Create(t, url, "orders")
 	replica, err := natscluster.StartReplica(t.Context(), url, "orders", natscluster.ReplicaOptions{})
 	require.NoError(t, err)
 	defer func() { assert.NoError(t, replica.Close()) }()

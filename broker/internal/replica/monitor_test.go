@@ -33,6 +33,7 @@ func TestListen_AnAddressInUse(t *testing.T) {
 
 func TestListen_FromTheStartThroughAnOutage(t *testing.T) {
 	server := natstest.New(t, 1, natstest.Options{}).Servers[0]
+	natstest.Create(t, server.URL, "orders")
 	server.Kill()
 	address := startListening(t, server.URL)
 	get := func(path string) string {

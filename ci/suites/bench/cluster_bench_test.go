@@ -5,8 +5,6 @@ import (
 	"errors"
 	"flag"
 	"fmt"
-	"os"
-	"path/filepath"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -34,18 +32,10 @@ const (
 type work func(worker int) error
 
 // BenchmarkCluster reports all figures of one run, because they share their servers. Each is the
-// time of W in nanoseconds, with a unit such as "synced/jetstream/workers=16".
+// time of W in nanoseconds, with a unit such as "jetstream/workers=16".
 func BenchmarkCluster(b *testing.B) {
-	b.Run("default", func(b *testing.B) { compareOnCluster(b, "", "") })
-	b.Run("synced", func(b *testing.B) { compareOnCluster(b, "synced/", "sync_interval: always") })
-}
-
-func compareOnCluster(b *testing.B, prefix, jetStream string) {
-	url := natstest.New(b, 3, natstest.Options{JetStream: jetStream}).URL()
-	replica := natstest.Process{Log: filepath.Join(b.TempDir(), "log"),
-		Args: []string{os.Getenv("EVENTBROKER_REPLICA"), "--server", url, "--name", "orders"}}
-	require.NoError(b, replica.Start())
-	b.Cleanup(replica.Kill)
+	url := natstest.New(b, 3, natstest.Options{}).URL()
+	natstest.StartReplica(b, url, "orders")
 	ours := connect(b, url)
 	together(b, maxWorkers, func(worker int) error {
 		topic, member, _ := assignmentOf(worker)
@@ -61,7 +51,7 @@ func compareOnCluster(b *testing.B, prefix, jetStream string) {
 			together(b, workers, w) // opens connections
 			began := time.Now()
 			count := repeat(b, workers, w)
-			b.ReportMetric(float64(time.Since(began))/float64(count), fmt.Sprintf("%s%s/workers=%d", prefix, name, workers))
+			b.ReportMetric(float64(time.Since(began))/float64(count), fmt.Sprintf("%s/workers=%d", name, workers))
 		}
 	}
 }

@@ -507,8 +507,6 @@ tables:
     rows:
       - {what: "**Go**", ours: ours}
       - {what: "Go: JetStream", ours: jetstream}
-      - {what: "**Go, synced**", ours: synced/ours}
-      - {what: "Go: JetStream, synced", ours: synced/jetstream}
 
   # The group size runs only if --only names it or one of its tables, because it needs 12 GB of disk. It has one server,
   # and records of 1 kB in 64 partitions; see experiment/replica.go.

@@ -39,6 +39,7 @@ func newClusterRig(t *testing.T) (_ *rig, restartReplica func()) {
 	r := newEmptyRig(t, natstest.New(t, servers, natstest.Options{}).URL())
 	program := os.Getenv("EVENTBROKER_REPLICA")
 	require.NotEmpty(t, program, "EVENTBROKER_REPLICA must have the path of eventbroker-replica")
+	natstest.Create(t, r.path, clusterName)
 	replica := &natstest.Process{
 		Args: []string{program, "--server", r.path, "--name", clusterName, "--snapshot-bytes", "16384"},
 		Log:  filepath.Join(t.TempDir(), "log"),

@@ -4,6 +4,7 @@ package outage
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -14,17 +15,19 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// A moment is when a kill happens: right after a message with the subject, whose subject or data has the text.
-type moment struct{ name, subject, text string }
+// A moment is when a kill happens: right after a message with the subject, whose subject or data has the pattern.
+type moment struct{ name, subject, pattern string }
+
+const pageName = `\.snapshot\.\w+\.p\d`
 
 // Each moment meets each kind of kill, because their numbers have no common divisor.
 var moments = []moment{
-	{"a page is stored", "eventbroker.orders.snapshot.*", ".snapshot.p"},
+	{"a page is stored", "eventbroker.orders.snapshot.>", pageName},
 	{"a backup is read", "", ""},
-	{"a page is fetched", "$JS.API.STREAM.MSG.GET.EBS_orders", ".snapshot.p"},
-	{"a send is logged", "eventbroker.orders.log", "0000"},
-	{"a snapshot is listed", "eventbroker.orders.snapshot.index", ""},
-	{"a page is deleted", "$JS.API.STREAM.PURGE.EBS_orders", ".snapshot.p"},
+	{"a page is fetched", "$JS.API.STREAM.MSG.GET.EBS_orders", pageName},
+	{"a send is logged", "eventbroker.orders.log.*", "0000"},
+	{"a snapshot is listed", "eventbroker.orders.snapshot.*.index", ""},
+	{"a page is deleted", "$JS.API.STREAM.PURGE.EBS_orders", pageName},
 	{"the log is cut", "$JS.API.STREAM.PURGE.EB_orders", ""},
 }
 
@@ -94,10 +97,11 @@ func (s site) awaitMoment(m moment) {
 	defer conn.Close()
 	messages, err := conn.SubscribeSync(m.subject)
 	require.NoError(s.t, err)
+	pattern := regexp.MustCompile(m.pattern)
 	for ctx := s.longContext(); ; {
 		seen, err := messages.NextMsgWithContext(ctx)
 		require.NoError(s.t, err, "waiting until %s", m.name)
-		if strings.Contains(seen.Subject+string(seen.Data), m.text) {
+		if pattern.MatchString(seen.Subject + string(seen.Data)) {
 			return
 		}
 	}

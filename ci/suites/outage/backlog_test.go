@@ -74,7 +74,7 @@ func startBacklog(s site) *backlog {
 	conn, err := nats.Connect(s.URL(), nats.Timeout(longTimeout), nats.MaxReconnects(-1))
 	require.NoError(s.t, err)
 	s.t.Cleanup(conn.Close)
-	_, err = conn.Subscribe("eventbroker.orders.snapshot.index", func(*nats.Msg) { l.listed.Store(l.sent.Load()) })
+	_, err = conn.Subscribe("eventbroker.orders.snapshot.*.index", func(*nats.Msg) { l.listed.Store(l.sent.Load()) })
 	require.NoError(s.t, err)
 	l.sender.Go(func() { assert.NoError(s.t, l.send(b)) })
 	l.awaitProgress()

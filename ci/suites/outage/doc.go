@@ -17,7 +17,8 @@
 // The tests named TestMistake make an operator's mistakes, such as an emptied folder, missing routes
 // or a quota. The cluster must either go on with the right state, or stop and name the cause.
 //
-// The tests named TestRecovery follow the manual's procedures with a frozen replica or a flipped bit.
+// The tests named TestRecovery follow the manual's procedures with a frozen replica or a flipped bit. The
+// tests named TestCheck damage the copy of one server, or put it out of reach.
 //
 // `ci/test 'Cluster: faults'` runs the short form. EVENTBROKER_ROUNDS=n selects the long form
 // with n rounds, in which the faults need root.

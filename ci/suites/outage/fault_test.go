@@ -84,7 +84,7 @@ func cutConnections(r *rig, _ victim) func() {
 		if err := r.Servers[i].Monitor("connz", &page); err != nil {
 			return err
 		}
-		admin, err := nats.Connect(r.Servers[i].URL, nats.UserInfo("admin", "admin"), nats.Timeout(longTimeout))
+		admin, err := nats.Connect(r.Servers[i].URL, nats.UserInfo("admin", "secret"), nats.Timeout(longTimeout))
 		if err != nil {
 			return err
 		}
@@ -109,7 +109,7 @@ func (r *rig) stream(name string) (leader, earliest int) {
 		}
 		return nil
 	})
-	return leader, int(info.State.FirstSeq)
+	return leader, int(info.State.FirstSeq-info.Config.FirstSeq) + 1
 }
 
 // request calls the API of JetStream once.

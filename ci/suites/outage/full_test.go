@@ -128,9 +128,7 @@ func TestFull_TheDiskNeedsTwiceTheStoredBytes(t *testing.T) {
 		topics, records = 10, 100
 		lastFile        = 8 << 20 // a server does not rewrite it
 	)
-	o := plainAccount
-	o.JetStream = "sync_interval: always"
-	s := newSite(t, 1, o)
+	s := newSite(t, 1, plainAccount)
 	s.replica("--snapshot-bytes", "2000000")
 	b := s.client()
 	for n := range topics * records {

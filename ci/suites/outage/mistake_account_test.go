@@ -98,20 +98,21 @@ func (s site) requireRecovery(b *event.Broker, unsure []string) []string {
 func TestMistake_UnsuitableAccount(t *testing.T) {
 	t.Parallel()
 	refuses := func(settings, reason string) func(*testing.T) {
-		return func(t *testing.T) { newSite(t, 1, account(settings)).requireRefusal(reason) }
+		return func(t *testing.T) { newSite(t, 1, account(settings)).requireRefusal(reason, "--create") }
 	}
 	together(t, map[string]func(*testing.T){
-		"max_payload":        refuses("jetstream: enabled, limits: {max_payload: 64KB}", "max_payload"),
+		"max_payload":        refuses("limits: {max_payload: 64KB}", "max_payload"),
 		"max_bytes_required": refuses("jetstream: {max_bytes_required: true}", "max bytes"),
 		"max_streams":        refuses("jetstream: {max_streams: 1}", "number of streams"),
 		"max_subscriptions": func(t *testing.T) {
-			s := newSite(t, 1, account("jetstream: enabled, limits: {max_subscriptions: 5}"))
+			s := newSite(t, 1, account("limits: {max_subscriptions: 5}"))
+			s.create()
 			s.requireExit(s.launch(), 1, "maximum subscriptions")
 		},
 		"overlap": func(t *testing.T) {
 			s := newSite(t, 1, plainAccount)
-			s.createStream(jetstream.StreamConfig{Name: "ALL", Subjects: []string{"eventbroker.*.log"}})
-			s.requireRefusal("overlap")
+			s.createStream(jetstream.StreamConfig{Name: "ALL", Subjects: []string{"eventbroker.*.log.>"}})
+			s.requireRefusal("overlap", "--create")
 		},
 	})
 }
@@ -146,23 +147,23 @@ func TestMistake_AccessIsWithdrawn(t *testing.T) {
 		"replica's publish": func(t *testing.T) {
 			s := newSite(t, 1, plainAccount)
 			replica := s.replica()
-			s.reconfigure(`["eventbroker.orders.>"`, `["eventbroker.other.>"`)
+			s.reconfigure(`"eventbroker.orders.>",`, `"eventbroker.other.>",`)
 			s.requireExit(replica, 1, "Permissions Violation")
 		},
 	})
 }
 
-// Programs of the first release used only these subjects.
+// Clients of the first release used only these subjects.
 func TestNarrowPermissionsAreEnough(t *testing.T) {
 	t.Parallel()
 	o := plainAccount
-	o.Config = strings.NewReplacer(
-		`publish: ["eventbroker.orders.>",`,
-		`publish: ["eventbroker.orders.log", "eventbroker.orders.healthy", "eventbroker.orders.status",
-		"eventbroker.orders.answer.>", "eventbroker.orders.snapshot.*",`,
+	o.Replace = []string{
+		`"eventbroker.orders.>",`,
+		`"eventbroker.orders.log.*", "eventbroker.orders.healthy", "eventbroker.orders.status",
+		"eventbroker.orders.answer.>", "eventbroker.orders.snapshot.*.*",`,
 		`subscribe: "eventbroker.orders.answer.>"`,
 		`subscribe: {allow: "eventbroker.orders.answer.>", deny: "eventbroker.orders.answer.all.>"}`,
-	).Replace(o.Config)
+	}
 	s := newSite(t, 1, o)
 	s.replica()
 	s.replica()

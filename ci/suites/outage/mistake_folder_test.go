@@ -16,52 +16,31 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-const created = "created a new, empty log"
-
+// CL-07, CL-21
 func TestMistake_EmptiedServer(t *testing.T) {
 	t.Parallel()
-	together(t, map[string]func(*testing.T){
-		"default": func(t *testing.T) {
-			s := newSite(t, 1, plainAccount)
-			first := s.replica()
-			stayed := s.client()
-			s.publish(stayed, 0, 5)
-			service := s.idleService()
+	s := newSite(t, 1, plainAccount)
+	first := s.replica()
+	stayed := s.client()
+	s.publish(stayed, 0, 5)
+	s.requireExit(s.launch("--create"), 1, "start the replica without --create")
+	s.publish(stayed, 5, 6)
+	service := s.idleService()
 
-			first.Kill()
-			s.restart(os.RemoveAll)
-			second := s.replica()
-			s.publish(s.client(), 0, 1) // a new connection accepts the new log
+	s.restart(os.RemoveAll)
+	s.requireRefusal("the data is lost")
+	s.requireExit(first, 3, "the servers have lost their data")
+	require.Empty(t, s.streams())
 
-			requireEnded(t, stayed, "another log")
-			err := service.Wait(s.longContext())
-			require.ErrorIs(t, err, broker.ErrDamaged)
-			require.ErrorContains(t, err, "another log")
-			s.requireNumbers(1)
-			s.awaitOutput(second, "WARN", created)
-			s.awaitOutput(second, "ERROR", "another log")
-		},
-		"no-create": func(t *testing.T) {
-			s := newSite(t, 1, plainAccount)
-			s.requireExit(s.launch("--create"), 0, "")
-			require.Equal(t, []string{"EBS_orders", "EB_orders"}, s.streams())
-			replica := s.replica("--no-create")
-			require.NotContains(t, replica.WholeOutput(), created)
-			b := s.client()
-			s.publish(b, 0, 5)
-
-			again := s.launch("--create")
-			s.requireExit(again, 0, "")
-			require.NotContains(t, again.WholeOutput(), created)
-			s.requireNumbers(5)
-			require.NoError(t, b.Close())
-
-			replica.Kill()
-			s.restart(os.RemoveAll)
-			s.requireRefusal("does not exist", "--no-create")
-			require.Empty(t, s.streams())
-		},
-	})
+	s.create()
+	second := s.replica()
+	s.publish(s.client(), 0, 1) // a new connection accepts the new log
+	requireEnded(t, stayed, "another log")
+	err := service.Wait(s.longContext())
+	require.ErrorIs(t, err, broker.ErrDamaged)
+	require.ErrorContains(t, err, "another log")
+	s.requireNumbers(1)
+	s.awaitOutput(second, "ERROR", "another log")
 }
 
 // The folder is replaced by an earlier copy of itself.
@@ -108,7 +87,7 @@ func TestMistake_ReusedFolder(t *testing.T) {
 		}
 		return "127.0.0.1", nil
 	}})
-	three.requireRefusal("does not exist", "--no-create")
+	three.requireRefusal("does not exist")
 	require.Empty(t, three.streams())
 }
 
@@ -150,7 +129,7 @@ func TestMistake_DeletedSnapshots(t *testing.T) {
 			s.publish(b, 50, 100)
 			s.repeatUntilLogIsCut(call) // the running replica fills the new stream
 			first.Kill()
-			s.replica("--no-create")
+			s.replica()
 			s.requireNumbers(100)
 		},
 		"a running replica has all messages": func(t *testing.T) {
@@ -172,7 +151,7 @@ func TestMistake_DeletedSnapshots(t *testing.T) {
 
 			s.repeatUntilLogIsCut(publish) // the running replica fills the new stream
 			first.Kill()
-			s.replica("--no-create")
+			s.replica()
 			for _, want := range append(numbers(published), "") {
 				d, _, err := b.Poll("t", "g")
 				require.NoError(t, err)
@@ -196,7 +175,7 @@ func TestMistake_DeletedSnapshots(t *testing.T) {
 			require.NoError(t, b.Close())
 			first.Kill()
 			s.deleteSnapshots()
-			s.requireRefusal("entries are missing", "--no-create")
+			s.requireRefusal("entries are missing")
 		},
 	})
 }
@@ -216,5 +195,5 @@ func (s site) repeatUntilLogIsCut(call func()) {
 
 func (s site) deleteSnapshots() {
 	require.NoError(s.t, s.operator().DeleteStream(s.t.Context(), "EBS_orders"))
-	s.requireExit(s.launch("--create"), 0, "the snapshots are missing")
+	s.awaitOutput(s.create(), "the snapshots are missing")
 }

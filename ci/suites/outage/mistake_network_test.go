@@ -15,15 +15,17 @@ func TestMistake_ServersWithoutRoutes(t *testing.T) {
 	t.Parallel()
 	a, b, c := newSite(t, 1, natstest.Options{}), newSite(t, 1, natstest.Options{}), newSite(t, 1, natstest.Options{})
 	a.requireRefusal("runs alone", "--server", a.URL()+","+b.URL()+","+c.URL())
-	for _, s := range []site{a, b, c} {
+	a.requireRefusal("runs alone", "--server", a.URL()+","+b.URL()+","+c.URL(), "--create")
+	c.Servers[0].Kill()
+	a.requireRefusal("did not answer", "--server", a.URL()+","+c.URL(), "--create")
+	for _, s := range []site{a, b} {
 		require.Empty(t, s.streams())
 	}
 
-	// Two addresses of one server are valid, and so is the address of a server that is down.
-	c.Servers[0].Kill()
+	// Two addresses of one server are valid. Once the streams exist, so is the address of a server that is down.
 	alias := strings.Replace(a.URL(), "127.0.0.1", "[::ffff:127.0.0.1]", 1)
-	replica := a.replica("--server", a.URL()+","+alias+","+c.URL())
-	a.awaitOutput(replica, "WARN", strings.TrimPrefix(c.URL(), "nats://"))
+	a.create("--server", a.URL()+","+alias)
+	a.replica("--server", a.URL()+","+alias+","+c.URL())
 	a.publish(a.client(), 0, 1)
 }
 
@@ -39,8 +41,10 @@ func TestMistake_TwoDomains(t *testing.T) {
 			hub.restart(func(string) error { return nil }) // the replica then reads from a position that the leaf's log lacks
 			hub.publish(b, 4, 5)
 			edge.awaitEqualReplicas(1) // the link works
+			edge.requireRefusal("does not exist", "--copies", "1")
+			edge.create("--copies", "1")
 			edge.requireRefusal("another replica", "--copies", "1")
-			edge.requireRefusal("another replica", "--copies", "1") // now its own log exists
+			edge.requireRefusal("another replica", "--copies", "1") // now its own log has entries
 			hub.requireNumbers(5)
 			require.True(t, first.Running())
 		},
@@ -71,13 +75,14 @@ func TestMistake_Leaf(t *testing.T) {
 	together(t, map[string]func(*testing.T){
 		"with JetStream": func(t *testing.T) {
 			_, edge := newDomains(t)
-			edge.requireRefusal("--copies 1")
+			edge.requireRefusal("--copies 1", "--create")
 			edge.replica("--copies", "1")
 			edge.publish(edge.client(), 0, 1)
 		},
 		"without JetStream and with a small max_payload": func(t *testing.T) {
 			hub := newSite(t, 1, natstest.Options{Hub: true})
-			leaf := newSite(t, 1, natstest.Options{LeafOf: hub.Servers[0], Config: "jetstream: false\nmax_payload: 64KB"})
+			leaf := newSite(t, 1, natstest.Options{LeafOf: hub.Servers[0], Config: "jetstream: false\nmax_payload: 64KB",
+				Replace: []string{"jetstream: enabled", ""}})
 			leaf.requireRefusal("JetStream is off")
 			hub.replica()
 			b := leaf.client()

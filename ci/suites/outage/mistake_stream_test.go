@@ -48,7 +48,7 @@ func TestMistake_ForeignMessages(t *testing.T) {
 	first, b, operator := s.replica(), s.client(), s.operator()
 	for n, m := range foreign {
 		s.publish(b, n, n+1)
-		m.Subject = "eventbroker.orders.log"
+		m.Subject = s.subjectOf("EB_orders")
 		_, err := operator.PublishMsg(t.Context(), &m)
 		require.NoError(t, err)
 		s.awaitOutput(first, "WARN", "skipped a message of another program")
@@ -71,6 +71,7 @@ func TestMistake_StreamsAllowDirect(t *testing.T) {
 	}
 	log := create("EB_orders", "eventbroker.orders.log")
 	create("EBS_orders", "eventbroker.orders.snapshot.*")
+	s.isCreated = true
 	first, b, sent := s.replica("--snapshot-bytes", "1"), s.client(), 0
 	s.await(func() error {
 		s.publish(b, sent, sent+1)

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -30,7 +31,7 @@ var (
 func TestRecovery_AFrozenReplicaLeavesTheRestoredBrokerAlone(t *testing.T) {
 	t.Parallel()
 	s := newSite(t, 1, plainAccount)
-	home := transfer.Home{URL: s.as("operator"), Name: "orders"}
+	home := transfer.Home{URL: s.as("admin"), Name: "orders"}
 	backup := filepath.Join(t.TempDir(), "backup")
 	first, frozen := s.replica(smallPages...), s.replica(smallPages...)
 	b := s.client()
@@ -46,8 +47,8 @@ func TestRecovery_AFrozenReplicaLeavesTheRestoredBrokerAlone(t *testing.T) {
 	for _, stream := range []string{"EB_orders", "EBS_orders"} {
 		require.NoError(t, s.operator().DeleteStream(t.Context(), stream))
 	}
-	s.requireExit(s.launch("--create"), 0, "")
-	restored := s.replica(append(smallPages, "--no-create")...)
+	s.create()
+	restored := s.replica(smallPages...)
 	_, err = transfer.Copy(t.Context(), transfer.Home{Path: backup}, home, transfer.Changes{}, longTransfer)
 	require.NoError(t, err)
 	s.publishPadded(s.client(), 60, 100, 5000)
@@ -59,36 +60,8 @@ func TestRecovery_AFrozenReplicaLeavesTheRestoredBrokerAlone(t *testing.T) {
 	require.NotContains(t, restored.WholeOutput(), "another replica")
 	require.True(t, restored.Running())
 	restored.Kill() // its cache would hide a loss
-	s.replica("--no-create")
+	s.replica()
 	s.requireNumbers(101)
-}
-
-// "Start from nothing" begins with a new password, so that a frozen replica cannot make its last request.
-func TestRecovery_ANewPasswordLocksAFrozenReplicaOut(t *testing.T) {
-	t.Parallel()
-	s := newSite(t, 1, plainAccount)
-	frozen := s.replica()
-	require.NoError(t, frozen.Pause())
-	replicas := func() int {
-		var open struct{ Connections []struct{} }
-		require.NoError(t, s.Servers[0].Monitor("connz?auth=1&user=replica", &open))
-		return len(open.Connections)
-	}
-	require.Equal(t, 1, replicas())
-	s.reconfigure("user: replica, password: secret", "user: replica, password: changed")
-	s.await(func() error { return expect(replicas() == 0, "the server keeps the old connection") })
-
-	for _, stream := range []string{"EB_orders", "EBS_orders"} {
-		require.NoError(t, s.operator().DeleteStream(t.Context(), stream))
-	}
-	address := strings.Replace(s.as("replica"), "secret", "changed", 1)
-	s.requireExit(s.launch("--server", address, "--create"), 0, "")
-	s.replica("--server", address, "--no-create")
-	s.publish(s.client(), 0, 5)
-	require.NoError(t, frozen.Resume())
-	s.awaitOutput(frozen, "uthorization")
-	s.publish(s.client(), 5, 10)
-	s.requireNumbers(10)
 }
 
 // publishPadded is publish for records of a size.
@@ -105,7 +78,6 @@ func padded(n, size int) string { return fmt.Sprintf("%-*d", size, n) }
 
 // pagedSite returns three servers without a replica, whose broker has the numbers below 40 in pages.
 func pagedSite(t *testing.T) site {
-	skipInShortForm(t)
 	t.Parallel()
 	s := newSite(t, 3, plainAccount)
 	replica, b := s.replica(smallPages...), s.client()
@@ -119,74 +91,53 @@ func pagedSite(t *testing.T) site {
 	return s
 }
 
-// Step 3 of "Replace a machine" fails if the new server has fetched from a damaged one. The stream says "current".
+// The check of "Replace a machine" fails if the new server has fetched from a damaged one, although the stream calls the
+// new server current.
 func TestRecovery_ReplacingMachinesKeepsASoundCopy(t *testing.T) {
+	skipInShortForm(t)
 	s := pagedSite(t)
 	damaged, sound, replaced := s.Servers[0], s.Servers[1], s.Servers[2]
 	s.flipBit(damaged, "EBS_orders", padded(33, 100))
-	s.replica("--no-create")
+	s.replica()
 	s.leadSnapshots(damaged)
 
-	catchups := func() int { return strings.Count(sound.WholeOutput(), "EBS_orders' complete") }
-	before := catchups()
 	s.wipe(replaced)
 	s.await(func() error {
 		stuck := strings.Contains(damaged.WholeOutput(), "Error loading message for catchup")
 		return expect(stuck, "the new server does not reach the damaged page")
 	})
-	require.Error(t, s.proveCopy(replaced), "the operator would go on to the last sound copy")
+	require.Equal(t, []string{sound.Name}, s.soundCopies(), "the operator would go on to the last sound copy")
 
 	s.leadSnapshots(sound)
-	// An earlier step-down could give the lead back to the damaged server, each time before the new one asks again.
-	s.await(func() error { return expect(catchups() > before, "the new server does not fetch from the sound one") })
-	s.await(func() error { return s.proveCopy(replaced) })
+	s.awaitSoundCopies(sound, replaced)
 	for _, next := range []*natstest.Server{damaged, sound} {
 		s.wipe(next)
-		s.await(func() error { return s.proveCopy(next) })
+		s.awaitSoundCopies(s.Servers...)
 	}
 	s.requireNumbers(40)
 }
 
 func TestRecovery_AStepDownCuresAnUnreadableIndex(t *testing.T) {
+	skipInShortForm(t)
 	s := pagedSite(t)
 	stream, err := s.operator().Stream(t.Context(), "EBS_orders")
 	require.NoError(t, err)
-	index, err := stream.GetLastMsgForSubject(t.Context(), "eventbroker.orders.snapshot.index")
+	prefix := strings.TrimSuffix(s.subjectOf("EBS_orders"), "*")
+	index, err := stream.GetLastMsgForSubject(t.Context(), prefix+"index")
 	require.NoError(t, err)
-	_, err = s.operator().Publish(t.Context(), "eventbroker.orders.snapshot.later", nil) // a server cuts a damaged end off
+	_, err = s.operator().Publish(t.Context(), prefix+"later", nil) // a server cuts a damaged end off
 	require.NoError(t, err)
 	s.flipBit(s.Servers[0], "EBS_orders", string(index.Data))
-	running := s.replica("--no-create")
+	running := s.replica()
 	s.leadSnapshots(s.Servers[0])
 
-	starting := s.launch("--no-create")
+	starting := s.launch()
 	s.awaitOutput(starting, "nats stream cluster step-down EBS_orders")
 	s.publish(s.client(), 40, 41)
 	s.leadSnapshots(s.Servers[1])
 	s.awaitOutput(starting, ready)
 	s.requireNumbers(41)
 	require.NotContains(t, running.WholeOutput(), "lost the snapshots")
-}
-
-// NATS lets any server deliver the log, but "Check each copy" must read the copy of the leader.
-func TestRecovery_ACheckReadsTheLogOfTheLeader(t *testing.T) {
-	skipInShortForm(t)
-	t.Parallel()
-	s := newSite(t, 3, plainAccount)
-	s.replica()
-	s.publishPadded(s.client(), 0, 40, 100)
-	damaged := s.Servers[0]
-	s.flipBit(damaged, "EB_orders", padded(33, 100))
-	for range 3 {
-		s.await(func() error {
-			err := s.proveCopy(damaged)
-			require.Error(t, err)
-			return expect(strings.Contains(err.Error(), "EB_orders lacks entry"), err.Error())
-		})
-	}
-	for _, sound := range s.Servers[1:] {
-		s.await(func() error { return s.proveCopy(sound) })
-	}
 }
 
 // flipBit damages the server's copy of a message.
@@ -206,16 +157,31 @@ func (s site) wipe(server *natstest.Server) {
 	require.NoError(s.t, server.Start())
 }
 
-// proveCopy is step 3 of "Replace a machine".
-func (s site) proveCopy(server *natstest.Server) error {
-	if err := errors.Join(s.prefer("EB_orders", server), s.prefer("EBS_orders", server)); err != nil {
-		return err
+func (s site) check() (transfer.Report, error) {
+	return transfer.Check(s.t.Context(), s.as("client")+"/orders", longTransfer)
+}
+
+// soundCopies returns the names of the servers whose copies a check finds sound.
+func (s site) soundCopies() (names []string) {
+	report, _ := s.check() // after an error, it still has the copies
+	for _, c := range report.Copies {
+		if len(c.Faults) == 0 && c.Unread == "" {
+			names = append(names, c.Server)
+		}
 	}
-	report, err := transfer.Check(s.t.Context(), s.as("client")+"/orders", longTransfer)
-	if err == nil && (report.Server != server.Name || len(report.Faults) > 0) {
-		return fmt.Errorf("the check of %s: %+v", server.Name, report)
+	return names
+}
+
+func (s site) awaitSoundCopies(servers ...*natstest.Server) {
+	s.t.Helper()
+	var want []string
+	for _, server := range servers {
+		want = append(want, server.Name)
 	}
-	return err
+	s.await(func() error {
+		found := s.soundCopies()
+		return expect(slices.Equal(found, want), fmt.Sprint("the sound copies are ", found))
+	})
 }
 
 func (s site) leadSnapshots(server *natstest.Server) {

@@ -45,19 +45,23 @@ var healedFault = regexp.MustCompile("(another replica has stored another state|
 // A rig has all processes of a test.
 type rig struct {
 	*natstest.Cluster
-	t        *testing.T
-	replicas [replicas][]*natstest.Process // each has a process for each log
-	clients  [processes]*natstest.Process
-	remotes  [processes]*rpc.Client
-	seed     uint64 // of the last history
-	unknown  uint64 // histories that the judge could not decide in time
+	t         *testing.T
+	replicas  [replicas][]*natstest.Process // each has a process for each log
+	clients   [processes]*natstest.Process
+	remotes   [processes]*rpc.Client
+	isCreated bool   // the cluster of a site
+	seed      uint64 // of the last history
+	unknown   uint64 // histories that the judge could not decide in time
 }
 
 func newRig(t *testing.T, o natstest.Options) *rig {
-	o.Config = "accounts {$SYS {users: [{user: admin, password: admin}]}}" // for cutConnections
+	o.Replace = []string{`"$SYS": {`, `"$SYS": {users: [{user: admin, password: secret}], `} // for cutConnections
 	r := &rig{Cluster: natstest.New(t, servers, o), t: t}
 	for _, s := range r.Servers {
 		r.cleanUp(&s.Process)
+	}
+	for _, name := range logs {
+		natstest.Create(t, r.URL(), name)
 	}
 	for i := range r.replicas {
 		for _, name := range logs {

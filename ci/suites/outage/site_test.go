@@ -30,37 +30,24 @@ const (
 // its topic t has two partitions.
 type site struct {
 	*rig
-	maxBytes int64 // of its clients
+	hasLogins bool
+	maxBytes  int64 // of its clients
 }
 
 func newSite(t *testing.T, n int, o natstest.Options) site {
-	s := site{rig: &rig{Cluster: natstest.New(t, n, o), t: t}}
+	s := site{rig: &rig{Cluster: natstest.New(t, n, o), t: t}, hasLogins: o.Logins != ""}
 	for _, server := range s.Servers {
 		s.cleanUp(&server.Process)
 	}
 	return s
 }
 
-// account configures an account with the given settings. Its users client and replica have the
-// permissions that the guide of the first release printed, which must stay enough.
+// account gives the account these settings, and the users that the command prints.
 func account(settings string) natstest.Options {
-	return natstest.Options{Config: `no_auth_user: operator
-	accounts {A {` + settings + `, users: [
-		{user: operator, password: secret}
-		{user: client, password: secret, permissions: {
-			subscribe: "eventbroker.orders.answer.>"
-			publish: "eventbroker.orders.call"
-		}}
-		{user: replica, password: secret, permissions: {
-			subscribe: "eventbroker.orders.>"
-			publish: ["eventbroker.orders.>", "$JS.FC.>",
-				"$JS.API.STREAM.*.EB_orders", "$JS.API.CONSUMER.CREATE.EB_orders.*",
-				"$JS.API.STREAM.*.EBS_orders", "$JS.API.STREAM.MSG.GET.EBS_orders"]
-		}}
-	]}}`}
+	return natstest.Options{Logins: "orders", Account: settings}
 }
 
-var plainAccount = account("jetstream: enabled")
+var plainAccount = account("")
 
 // together runs subtests at the same time, whatever -parallel says, because they mostly wait.
 func together(t *testing.T, subtests map[string]func(*testing.T)) {
@@ -77,9 +64,12 @@ func skipInShortForm(t *testing.T) {
 	}
 }
 
-// as returns the addresses with a user. Servers without users ignore it.
+// as returns the addresses with a user of [account].
 func (s site) as(user string) string {
-	return strings.ReplaceAll(s.URL(), "//", "//"+user+":secret@")
+	if !s.hasLogins {
+		return s.URL()
+	}
+	return natstest.As(user, s.URL())
 }
 
 // launch starts a replica and does not wait. The flags may name another --server.
@@ -87,9 +77,21 @@ func (s site) launch(flags ...string) *natstest.Process {
 	return s.start(append([]string{replicaProgram(s.t), "--name", "orders", "--server", s.as("replica")}, flags...)...)
 }
 
-// replica starts a replica, and waits until it is ready.
+// create runs --create.
+func (s site) create(flags ...string) *natstest.Process {
+	s.t.Helper()
+	p := s.launch(append(flags, "--create")...)
+	s.requireExit(p, 0, "Created")
+	s.isCreated = true
+	return p
+}
+
+// replica starts a replica, and waits until it is ready. Before the first one, it creates the cluster.
 func (s site) replica(flags ...string) *natstest.Process {
 	s.t.Helper()
+	if !s.isCreated {
+		s.create(flags...)
+	}
 	p := s.launch(flags...)
 	s.awaitOutput(p, ready)
 	return p
@@ -234,6 +236,14 @@ func (s site) createStream(c jetstream.StreamConfig) jetstream.Stream {
 	stream, err := s.operator().CreateStream(s.t.Context(), c)
 	require.NoError(s.t, err)
 	return stream
+}
+
+// subjectOf returns the subject that a stream stores. For the snapshots, it ends with a wildcard.
+func (s site) subjectOf(stream string) string {
+	s.t.Helper()
+	found, err := s.operator().Stream(s.t.Context(), stream)
+	require.NoError(s.t, err)
+	return found.CachedInfo().Config.Subjects[0]
 }
 
 // streams returns the names of all streams in alphabetical order.

@@ -49,6 +49,7 @@ func newJournal(t *testing.T) string {
 // newWorkerRig starts one server and one replica, and returns a connection.
 func newWorkerRig(t *testing.T) (*rig, *event.Broker) {
 	r := &rig{Cluster: natstest.New(t, 1, natstest.Options{}), t: t}
+	natstest.Create(t, r.URL(), ledgerLog)
 	replica := r.start(replicaProgram(t), "--server", r.URL(), "--name", ledgerLog)
 	r.await(func() error {
 		return expect(strings.Contains(replica.Output(), "INFO ready"), "the replica is not ready")

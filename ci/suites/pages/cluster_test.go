@@ -13,6 +13,7 @@ const pageURL = "nats://127.0.0.1:4222"
 // Runs the operator's setup, and gives each program a server and a replica of its own.
 func TestCluster(t *testing.T) {
 	skipIfShort(t)
+	t.Run("first example", checkFirstExample)
 	t.Run("setup", checkSetup)
 	for language, check := range map[string]func(*testing.T, []program){"go": checkGo, "python": checkPython, "cpp": checkCpp, "java": checkJava} {
 		t.Run(language, func(t *testing.T) {

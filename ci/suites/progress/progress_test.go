@@ -40,6 +40,7 @@ func startCluster(t *testing.T) string {
 	url := natstest.New(t, 1, natstest.Options{}).URL()
 	program := os.Getenv("EVENTBROKER_REPLICA")
 	require.NotEmpty(t, program, "EVENTBROKER_REPLICA must have the path of eventbroker-replica")
+	natstest.Create(t, url, "progress")
 	replica := start(t, program, "--server", url, "--name", "progress")
 	isReady := func() bool { return strings.Contains(replica.WholeOutput(), "INFO ready") }
 	require.Eventually(t, isReady, time.Minute, 100*time.Millisecond)

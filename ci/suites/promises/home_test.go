@@ -104,6 +104,7 @@ func TestFile(t *testing.T) {
 // startCluster returns the URL of a server with a replica. It skips the test without NATS_SERVER.
 func startCluster(t *testing.T) string {
 	url := natstest.New(t, 1, natstest.Options{}).URL()
+	natstest.Create(t, url, clusterName)
 	o := natscluster.ReplicaOptions{Logger: quiet}
 	replica, err := natscluster.StartReplica(t.Context(), url, clusterName, o)
 	require.NoError(t, err)

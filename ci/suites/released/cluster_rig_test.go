@@ -3,6 +3,7 @@
 package released_test
 
 import (
+	"cmp"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -24,6 +25,8 @@ type clusterRig struct {
 	t             *testing.T
 	servers       *natstest.Cluster
 	snapshotBytes string
+	replicaURL    string // with the login of a replica, if the servers have one
+	hasStreams    bool
 	clients       []*natstest.Process // that must run until they are stopped
 }
 
@@ -57,8 +60,13 @@ func (r *clusterRig) stop(p *natstest.Process) {
 	require.Zero(r.t, r.exitCode(p))
 }
 
+// startReplica first creates the cluster, unless the replica of a release does that by itself.
 func (r *clusterRig) startReplica(version clusterPrograms) *natstest.Process {
-	return r.start(version.replica, "--server", r.servers.URL(), "--name", "shop", "--snapshot-bytes", r.snapshotBytes)
+	if !r.hasStreams && version.replica == todaysTree(r.t).build(r.t, replicaFolder) {
+		natstest.Create(r.t, r.servers.URL(), "shop")
+	}
+	r.hasStreams = true
+	return r.start(version.replica, "--server", cmp.Or(r.replicaURL, r.servers.URL()), "--name", "shop", "--snapshot-bytes", r.snapshotBytes)
 }
 
 // replica returns a replica that is ready.

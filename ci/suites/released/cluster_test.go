@@ -75,7 +75,7 @@ func TestCluster(t *testing.T) {
 			"store with snapshots":    func(r *clusterRig) { r.openStore(old, today, true) },
 		}
 		if old.isServed(t) {
-			tests["upgrade"] = func(r *clusterRig) { r.upgrade(old, today) }
+			testUpgradeSteps(t, release.name, old, today)
 			tests["command"] = func(r *clusterRig) { r.useOldCommand(release.build(r.t, commandFolder), old, today) }
 		} else {
 			tests["running client"] = func(r *clusterRig) { r.refuseRunningClient(old, today) }
@@ -152,8 +152,9 @@ func (r *clusterRig) useOldCommand(command string, old, today clusterPrograms) {
 	}
 }
 
-// upgrade follows "Upgrade without stopping" in the guide, while clients send and handle records.
-func (r *clusterRig) upgrade(old, next clusterPrograms) {
+// upgrade follows "Upgrade without stopping" in the guide, while clients send and handle records. It calls
+// prepareServers before it starts the first new replica.
+func (r *clusterRig) upgrade(old, next clusterPrograms, prepareServers func()) {
 	raisesLevel := next.level > old.level
 	first, second := r.replica(old), r.replica(old)
 	r.load(old, "a")
@@ -163,6 +164,7 @@ func (r *clusterRig) upgrade(old, next clusterPrograms) {
 		require.Equal(r.t, 1, r.exitCode(early))
 		require.Contains(r.t, early.Output(), "upgrade every eventbroker-replica before the clients")
 	}
+	prepareServers()
 	for _, replaced := range []*natstest.Process{first, second} {
 		r.replica(next)
 		r.awaitSnapshots()

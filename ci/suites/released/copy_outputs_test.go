@@ -11,6 +11,7 @@ import (
 // listCheckedCopy checks a cluster on three servers, because check names the server only if there are several copies.
 func (l outputLister) listCheckedCopy() {
 	servers := natstest.New(l.t, 3, natstest.Options{})
+	l.create(servers.URL(), "copies")
 	l.startUntil(`INFO (ready)`, l.tree.build(l.t, commandFolder), "replica", "--server", servers.URL(), "--name", "copies")
 	cluster := servers.URL() + "/copies"
 	l.command("copy keys.db", cluster)

@@ -144,8 +144,13 @@ func (l outputLister) write(name, content string) {
 	require.NoError(l.t, os.WriteFile(filepath.Join(l.folder, name), []byte(content), 0o600))
 }
 
+func (l outputLister) create(url, name string) {
+	l.tree.run(l.t, l.tree.build(l.t, replicaFolder), "--server", url, "--name", name, "--create")
+}
+
 // listCluster restores a backup that has both brokers.
 func (l outputLister) listCluster() {
+	l.create(l.servers.URL(), "shop")
 	address := l.startUntil(`(?s)address=(\S+).*INFO ready`,
 		l.tree.build(l.t, replicaFolder), "--server", l.servers.URL(), "--name", "shop", "--listen", "127.0.0.1:0")
 	l.write("sample.backup", todaysTree(l.t).read(l.t, "ci/suites/released/testdata/a94940a/cluster/level-4.backup"))

@@ -24,6 +24,7 @@ func (l outputLister) listSearchAndLimits() {
 // listClusterSalvage checks and salvages a new cluster while a client uses it.
 func (l outputLister) listClusterSalvage() {
 	program := l.tree.build(l.t, commandFolder)
+	l.create(l.servers.URL(), "mails")
 	l.startUntil(`INFO (ready)`, program, "replica", "--server", l.servers.URL(), "--name", "mails")
 	cluster := l.servers.URL() + "/mails"
 	l.command("copy limited.db", cluster)

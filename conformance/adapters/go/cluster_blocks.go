@@ -42,6 +42,9 @@ func startReplicas(url string, copies int) (replicas []*natscluster.Replica, _ e
 		o.Logger = slog.New(slog.NewTextHandler(strictLog{}, nil))
 		count = 2
 	}
+	if err := natscluster.Create(context.Background(), url, clusterName, o); err != nil {
+		return nil, err
+	}
 	for range count {
 		replica, err := natscluster.StartReplica(context.Background(), url, clusterName, o)
 		if err != nil {

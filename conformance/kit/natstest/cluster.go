@@ -1,6 +1,6 @@
-// Package natstest starts real NATS servers with JetStream for tests. The environment
-// variable NATS_SERVER has the path of the program; `ci/test 'Cluster*'` builds it and
-// sets the variable.
+// Package natstest starts real NATS servers with JetStream for tests, from the configuration that the command prints.
+// The environment variables NATS_SERVER and EVENTBROKER_REPLICA have the paths of the programs; `ci/test 'Cluster*'`
+// builds them and sets the variables.
 package natstest
 
 import (
@@ -19,19 +19,6 @@ import (
 	"time"
 )
 
-// Options change the servers.
-type Options struct {
-	Config    string // more lines for the configuration of each server, for example "max_payload: 1024"
-	JetStream string // more lines for its block jetstream, for example "sync_interval: always"
-
-	Hub    bool    // the servers accept leaf nodes
-	LeafOf *Server // a server with Hub, of which the servers are leaf nodes
-
-	// Place, if not nil, moves server i to a network namespace. It returns the address of the
-	// server there, and the words in front of its command.
-	Place func(i int, dir string) (host string, prefix []string)
-}
-
 // A Cluster is one server, or several that know each other.
 type Cluster struct {
 	Servers []*Server
@@ -47,7 +34,8 @@ type Server struct {
 	URL  string
 	Dir  string // has the files of JetStream
 
-	route, monitor, leaves string // addresses
+	clients, route, monitor, leaves string   // addresses
+	routes                          []string // URLs of all servers
 }
 
 // New starts n servers, and stops them at the end of the test. It skips the test if
@@ -64,18 +52,6 @@ func New(t testing.TB, n int, o Options) *Cluster {
 	}
 	t.Cleanup(c.Stop)
 	return c
-}
-
-// StartReplica starts a replica with this cluster name on the servers at url, and kills it at the end of the test. It
-// does not wait until the replica is ready. The environment variable EVENTBROKER_REPLICA has the path of the program.
-func StartReplica(t testing.TB, url, name string) {
-	t.Helper()
-	program := os.Getenv("EVENTBROKER_REPLICA")
-	replica := Process{Args: []string{program, "--server", url, "--name", name}, Log: os.DevNull}
-	if err := replica.Start(); err != nil {
-		t.Fatalf("cannot start the program in EVENTBROKER_REPLICA: %v", err)
-	}
-	t.Cleanup(replica.Kill)
 }
 
 // Start starts n servers on free loopback ports, and waits until JetStream is ready. The
@@ -113,21 +89,15 @@ func (c *Cluster) start(n int, o Options) (err error) {
 				return err
 			}
 		}
-		s.URL, s.route, s.monitor, s.leaves = "nats://"+host+ports[0], host+ports[1], host+ports[2], host+ports[3]
+		s.clients, s.route, s.monitor, s.leaves = host+ports[0], host+ports[1], host+ports[2], host+ports[3]
+		if s.URL = "nats://" + s.clients; s.needsLogin() {
+			s.URL = As("local", s.URL)
+		}
 		c.Servers, routes = append(c.Servers, s), append(routes, "nats://"+s.route)
 	}
 	for _, s := range c.Servers {
-		config := fmt.Sprintf("server_name: %s\nlisten: %s\nhttp: %s\njetstream {\nstore_dir: %q\n%s\n}\n%s\n",
-			s.Name, strings.TrimPrefix(s.URL, "nats://"), s.monitor, s.Dir, o.JetStream, o.Config)
-		if n > 1 {
-			config += fmt.Sprintf("cluster {name: test, listen: %s, routes: [%s]}\n", s.route, strings.Join(routes, ", "))
-		}
-		if o.Hub {
-			config += fmt.Sprintf("leafnodes {listen: %s}\n", s.leaves)
-		} else if o.LeafOf != nil {
-			config += fmt.Sprintf("leafnodes {remotes: [{url: \"nats://%s\"}]}\n", o.LeafOf.leaves)
-		}
-		if err := os.WriteFile(s.Dir+".conf", []byte(config), 0o600); err != nil {
+		s.routes = routes
+		if err := s.Configure(o); err != nil {
 			return err
 		}
 		s.Args, s.Log = append(s.Args, os.Getenv("NATS_SERVER"), "--config", s.Dir+".conf"), s.Dir+".log"
@@ -231,17 +201,32 @@ func (s *Server) Monitor(page string, into any) error {
 	return json.NewDecoder(response.Body).Decode(into)
 }
 
-// Reconfigure replaces a text in the configuration of a running server, and waits until the
-// server has reloaded it. It fails on Windows, which has no signal for that.
-func (s *Server) Reconfigure(from, to string) error {
-	config, err := os.ReadFile(s.Dir + ".conf")
+// Configure writes the server's configuration anew. It counts from the next start.
+func (s *Server) Configure(o Options) error {
+	config, err := o.configure(s)
 	if err != nil {
 		return err
 	}
-	if !bytes.Contains(config, []byte(from)) {
-		return fmt.Errorf("the configuration of %s lacks %q", s.Name, from)
+	return os.WriteFile(s.Dir+".conf", []byte(config), 0o600)
+}
+
+// Edit takes pairs of a text in the server's configuration and its replacement. They count from its next start.
+func (s *Server) Edit(changes ...string) error {
+	before, err := os.ReadFile(s.Dir + ".conf")
+	if err != nil {
+		return err
 	}
-	if err := os.WriteFile(s.Dir+".conf", bytes.ReplaceAll(config, []byte(from), []byte(to)), 0o600); err != nil {
+	after, err := replace(string(before), changes)
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(s.Dir+".conf", []byte(after), 0o600)
+}
+
+// Reconfigure is Edit for a running server, and waits until the server has reloaded its configuration. It fails on
+// Windows, which has no signal for that.
+func (s *Server) Reconfigure(changes ...string) error {
+	if err := s.Edit(changes...); err != nil {
 		return err
 	}
 	began, before := time.Now(), len(s.WholeOutput())

@@ -13,7 +13,7 @@ var selected = regexp.MustCompile(`^(` + strings.Join([]string{
 	`(natscluster|replica|natstest|outage|released)/`,
 	`(transfer|eventbroker|promises)/TestCluster_`,
 	`(crash|progress)/\w*OnACluster`,
-	`pages/Test(Cluster|Tutorial)\b`,
+	`pages/Test(Cluster\b|Tutorial\b|Power_)`,
 	`watermill/TestSuite_`,
 	`\w+/Benchmark`,
 }, "|") + `)`)

@@ -26,6 +26,23 @@ type Query struct {
 	Paged bool   `level:"7"` // asks for a snapshot that refers to pages
 	Page  string `level:"7"` // asks for the page with this name; it has the same ID as the Paged query
 	Disk  bool   `level:"7"` // asks only for a [remote.Disk]; with Paged, for a check of the log
+
+	Copies bool `level:"9"` // begins a check of each server's copy, or asks for its [CopyProgress]
+}
+
+// A CopyProgress says how far a replica is with the check of the copies.
+type CopyProgress struct {
+	Read   int64 // bytes
+	IsDone bool
+	Copies []Copy
+}
+
+// A Copy says what a check has found in the data of one server.
+type Copy struct {
+	Server string   `json:"server"`
+	Leads  bool     `json:"-"`                // the replicas read their pages from this server
+	Faults []string `json:"faults"`           // the damage
+	Unread string   `json:"unread,omitempty"` // why the check could not read the whole copy
 }
 
 // An Extent has the facts about a broker from which the size of its blocks follows.

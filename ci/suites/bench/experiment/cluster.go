@@ -21,8 +21,9 @@ const replicaProgram = "build/bin/eventbroker-replica"
 // A cluster is some servers and their replicas.
 type cluster struct {
 	*natstest.Cluster
-	url      string // for replicas
-	replicas []*exec.Cmd
+	url       string // for replicas
+	replicas  []*exec.Cmd
+	isCreated bool
 }
 
 // startServers returns a cluster without replicas.
@@ -54,8 +55,16 @@ func startCluster(servers int) (*cluster, error) {
 	return c, nil
 }
 
-// startReplica waits until the replica is ready. It gets the variables, each as NAME=VALUE.
+// startReplica waits until the replica is ready. It gets the variables, each as NAME=VALUE. The first replica's program
+// creates the cluster.
 func (c *cluster) startReplica(program string, variables ...string) error {
+	if !c.isCreated {
+		output, err := exec.Command(program, "--server", c.url, "--name", topic, "--create").CombinedOutput()
+		if err != nil {
+			return fmt.Errorf("%w: %s", err, output)
+		}
+		c.isCreated = true
+	}
 	cmd := exec.Command(program, "--server", c.url, "--name", topic)
 	cmd.Env = append(cmd.Environ(), variables...)
 	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}

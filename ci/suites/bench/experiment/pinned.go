@@ -112,5 +112,6 @@ func countLogged(js jetstream.JetStream) float64 {
 	if err != nil {
 		return math.NaN() // which JSON refuses
 	}
-	return float64(stream.CachedInfo().State.LastSeq)
+	info := stream.CachedInfo()
+	return float64(info.State.LastSeq + 1 - max(info.Config.FirstSeq, 1))
 }

@@ -377,6 +377,6 @@ broker/docs/troubleshooting.md:
     - |
       py 'import eventbroker; eventbroker.MessageBroker.connect("nats://127.0.0.1:1?token=t", name="n", max_attempts=1)'
   - starts: the servers refuse the replica
-    source: broker/cluster/natscluster/refusal.go broker/cluster/natscluster/inbox.go broker/cluster/replica_apply.go broker/cluster/natscluster/server.go broker/cluster/natscluster/natscluster.go
+    source: broker/cluster/natscluster/refusal.go broker/cluster/natscluster/inbox.go broker/cluster/replica_apply.go broker/cluster/natscluster/server.go broker/cluster/natscluster/settings.go broker/cluster/natscluster/natscluster.go
   - starts: 'stream …: it does not exist'
-    source: broker/cluster/natscluster/message.go broker/cluster/natscluster/stream.go broker/cluster/natscluster/opener.go broker/cluster/natscluster/log.go broker/cluster/internal/state/digest.go broker/cluster/replica.go broker/cluster/replica_apply.go broker/cluster/replica_snapshot.go broker/cluster/peer.go broker/internal/pages/reader.go
+    source: broker/cluster/natscluster/message.go broker/cluster/natscluster/create.go broker/cluster/natscluster/opener.go broker/cluster/natscluster/log.go broker/cluster/internal/state/digest.go broker/cluster/replica.go broker/cluster/replica_apply.go broker/cluster/replica_snapshot.go broker/cluster/peer.go broker/internal/pages/reader.go

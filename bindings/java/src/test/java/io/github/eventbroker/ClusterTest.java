@@ -25,6 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -58,11 +59,23 @@ class ClusterTest {
 
     void startEmpty(Path folder, String port) throws Exception {
         Path log = folder.resolve("log");
-        run(log, System.getenv("NATS_SERVER"), "-js", "-a", "127.0.0.1", "-p", port, "-sd", folder.toString());
+        String replica = System.getenv("EVENTBROKER_REPLICA");
+        String printed = outputOf(replica, "--print-config");
+        Path config = folder.resolve("nats.conf");
+        Files.writeString(config, printed.replace("store_dir: data", "store_dir: '" + folder + "'"));
+        run(log, System.getenv("NATS_SERVER"), "-c", config.toString(), "-p", port);
         var address = Pattern.compile("(127\\.0\\.0\\.1:\\d+)\n").matcher("");
         eventually(() -> address.reset(Files.readString(log)).find());
         url = "nats://" + address.group(1);
-        run(folder.resolve("replica"), System.getenv("EVENTBROKER_REPLICA"), "--server", url, "--name", "n");
+        outputOf(replica, "--server", url, "--name", "n", "--create");
+        run(folder.resolve("replica"), replica, "--server", url, "--name", "n");
+    }
+
+    static String outputOf(String... command) throws Exception {
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        String output = process.inputReader().lines().collect(Collectors.joining("\n"));
+        assertEquals(0, process.waitFor(), output);
+        return output;
     }
 
     @AfterEach
