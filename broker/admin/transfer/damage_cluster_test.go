@@ -6,6 +6,7 @@ import (
 	"maps"
 	"reflect"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/nats-io/nats.go"
@@ -57,9 +58,9 @@ func TestCluster_SalvageWithLostPages(t *testing.T) {
 	for seed := firstSeed; seed < firstSeed+1+rounds; seed++ {
 		source, address := usedCluster(t, c, seed, 1)
 		stream := must(must(jetstream.New(conn)).Stream(t.Context(), "EBS_"+source.Name))
-		all := must(stream.Info(t.Context(), jetstream.WithSubjectFilter("*.*.snapshot.*"))).State.Subjects
+		all := must(stream.Info(t.Context(), jetstream.WithSubjectFilter(">"))).State.Subjects
 		for i, subject := range slices.Sorted(maps.Keys(all)) {
-			if isPage := subject[len("eventbroker."+source.Name+".snapshot.")] == 'p'; isPage && i%2 == 0 {
+			if isPage := subject[strings.LastIndex(subject, ".")+1] == 'p'; isPage && i%2 == 0 {
 				require.NoError(t, stream.Purge(t.Context(), jetstream.WithPurgeSubject(subject)))
 			}
 		}

@@ -12,6 +12,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
@@ -24,9 +25,12 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
+// silentTime is how long a server may ignore its leader before it counts as down. NATS takes minutes to say so.
+const silentTime = 5 * time.Second
+
 var (
-	errOffline = errors.New("the server is down; start it, or replace it")
-	errBehind  = errors.New("the server is still fetching its copy, or is cut off; check again later")
+	errOffline = errors.New("the server is down or cut off; start it, or replace it")
+	errBehind  = errors.New("the server is down, or is still fetching its copy; check again later")
 )
 
 func (l *streamLog) CheckCopies(ctx context.Context, c cluster.CopyCheck) ([]cluster.Copy, error) {
@@ -79,12 +83,12 @@ func (r copyReader) readAll(ctx context.Context, refuse func(error)) (copies []c
 		if slices.Contains(withLog, server) {
 			errs[0] = r.readCopy(ctx, "EB_", r.readLog)
 		}
-		if slices.Contains(withPages, server) {
+		if slices.Contains(withPages, server) && (errs[0] == nil || isFault(errs[0])) {
 			errs[1] = r.readCopy(ctx, "EBS_", r.readPages)
 		}
 		found := cluster.Copy{Server: server, Leads: server == withPages[0], Faults: []string{}}
 		for _, err := range errs {
-			if errors.As(err, new(*remote.Error)) {
+			if isFault(err) {
 				found.Faults = append(found.Faults, err.Error())
 			} else if err != nil {
 				found.Unread = err.Error()
@@ -94,6 +98,9 @@ func (r copyReader) readAll(ctx context.Context, refuse func(error)) (copies []c
 	}
 	return copies, nil
 }
+
+// isFault reports whether confirm has found damage.
+func isFault(err error) bool { return errors.As(err, new(*remote.Error)) }
 
 // serversOf returns the names of the servers that store a stream, the leader first.
 func serversOf(s jetstream.Stream) ([]string, error) {
@@ -138,7 +145,7 @@ func (r copyReader) checkCurrent(ctx context.Context, prefix string) error {
 	for _, other := range info.Cluster.Replicas {
 		switch {
 		case other.Name != r.onlyServer:
-		case other.Offline:
+		case other.Offline || other.Active > silentTime:
 			return errOffline
 		case !other.Current:
 			return errBehind
@@ -160,7 +167,7 @@ func (r copyReader) readPages(ctx context.Context, through uint64) error {
 	}
 	found := contents{log: r.streamLog, isIntact: map[pages.ID]bool{}, sums: map[string]uint32{}}
 	r.appended.Store(true) // so that consume ends if no message comes
-	err = r.consume(ctx, r.snapshots, &tail{log: r.streamLog, from: 1, each: func(m *nats.Msg, meta *nats.MsgMetadata) error {
+	each := func(m *nats.Msg, meta *nats.MsgMetadata) error {
 		r.appended.Store(true)
 		r.Read(len(m.Data))
 		found.add(m)
@@ -168,7 +175,8 @@ func (r copyReader) readPages(ctx context.Context, through uint64) error {
 			return errEnough
 		}
 		return nil
-	}})
+	}
+	err = r.consume(ctx, r.snapshots, &tail{log: r.streamLog, from: 1, each: each})
 	if !errors.Is(err, errEnough) && !errors.Is(err, errStalled) {
 		return err
 	}

@@ -56,7 +56,8 @@ func TestCluster_CheckExitsWithZeroOnlyAfterAllCopies(t *testing.T) {
 	assert.Regexp(t, `^(The copy on server server[012] is sound\.\n){3}.* is sound`, ok(t, "check", address))
 	assert.Regexp(t, `"server": ?"server[012]"`, ok(t, "check", address, "--json"))
 
-	c.Servers[2].Kill()
+	require.NoError(t, c.Servers[2].Terminate())
+	c.Servers[2].ExitCode()
 	var r result
 	require.Eventually(t, func() bool { // the others may not know yet that it is down
 		r = run(t, "check", address)
