@@ -20,9 +20,8 @@ const maxCopyChecks = 4
 // A Copy says what a check has found in the data of one server.
 type Copy = protocol.Copy
 
-// A CopyCheck says what each copy of a [Log] must have, beside the newest snapshot.
+// A CopyCheck is what a [Log] needs from its replica to check its copies.
 type CopyCheck struct {
-	End uint64 // the position of the last entry
 	// Pages returns the stored pages that the broker needs now. A copy must have the pages that are needed both before
 	// and after it is read.
 	Pages func() (map[pages.ID]bool, error)
@@ -77,7 +76,7 @@ func (h *queryHandler) startCopyCheck(id uint64) bool {
 		delete(h.checks, id)
 	})
 	h.checks[id] = c
-	wanted := CopyCheck{End: h.state.Position, Pages: h.pager.storedPages, Read: func(n int) { c.read.Add(int64(n)) }}
+	wanted := CopyCheck{Pages: h.pager.storedPages, Read: func(n int) { c.read.Add(int64(n)) }}
 	go func() {
 		copies, err := h.log.CheckCopies(ctx, wanted)
 		h.mu.Lock()

@@ -27,7 +27,7 @@ func (s interruptedStream) CreatePushConsumer(
 }
 
 func saveWithChecksum(t *testing.T, l *streamLog, through uint64) {
-	data := []byte("state")
+	data := fmt.Append(nil, "state ", through)
 	save(t, l, through, string(binary.LittleEndian.AppendUint32(data, crc32.ChecksumIEEE(data))))
 }
 

@@ -44,8 +44,7 @@ func (l *streamLog) CheckCopies(ctx context.Context, c cluster.CopyCheck) ([]clu
 	r := copyReader{streamLog: &streamLog{dialer: l.apart()}, CopyCheck: c}
 	copies, err := r.readAll(ctx, refuse)
 	if denial := r.denied.get(); denial != nil {
-		return nil, fmt.Errorf(`%w; allow the replica's user to publish to "$JS.API.CONSUMER.CREATE.EBS_%s.*"`,
-			denial, l.name)
+		return nil, fmt.Errorf("%w; %s", denial, l.permissionAdvice())
 	}
 	return copies, cmp.Or(err, ctx.Err())
 }
@@ -86,7 +85,7 @@ func (r copyReader) readAll(ctx context.Context, refuse func(error)) (copies []c
 		if slices.Contains(withPages, server) && (errs[0] == nil || isFault(errs[0])) {
 			errs[1] = r.readCopy(ctx, "EBS_", r.readPages)
 		}
-		found := cluster.Copy{Server: server, Leads: server == withPages[0], Faults: []string{}}
+		found := cluster.Copy{Server: server, Leads: server == withPages[0]}
 		for _, err := range errs {
 			if isFault(err) {
 				found.Faults = append(found.Faults, err.Error())
@@ -119,17 +118,19 @@ func serversOf(s jetstream.Stream) ([]string, error) {
 	return servers, nil
 }
 
-// readCopy reads the server's copy of the stream with this prefix. read gets the position of the newest snapshot.
-func (r copyReader) readCopy(ctx context.Context, prefix string, read func(context.Context, uint64) error) error {
+// readCopy reads the server's copy of the stream with this prefix. read gets the newest snapshot of the leader's index.
+func (r copyReader) readCopy(
+	ctx context.Context, prefix string, read func(context.Context, pages.Snapshot) error,
+) error {
 	return confirm(ctx, func() error {
 		index, err := r.Snapshots(ctx)
-		if err != nil && !errors.Is(err, errUnreadable) { // the leader's own copy shows that fault
+		if err != nil && !errors.Is(err, errUnreadable) { // readPages finds that fault in the leader's own copy
 			return err
 		}
 		if err := r.checkCurrent(ctx, prefix); err != nil {
 			return err
 		}
-		if err = read(ctx, index.Newest.Through); errors.Is(err, broker.ErrDamaged) {
+		if err = read(ctx, index.Newest); errors.Is(err, broker.ErrDamaged) {
 			return cmp.Or(r.checkCurrent(ctx, prefix), err)
 		}
 		return err
@@ -154,18 +155,27 @@ func (r copyReader) checkCurrent(ctx context.Context, prefix string) error {
 	return nil
 }
 
-func (r copyReader) readLog(ctx context.Context, through uint64) error {
-	return r.readEntries(ctx, through, r.End)
-}
-
-// readPages reads the whole stream of snapshots. The copy needs the pages, and a snapshot through this position or a
-// later one.
-func (r copyReader) readPages(ctx context.Context, through uint64) error {
-	before, err := r.Pages()
+// readLog reads all entries that the leader has, and requires those after the snapshot.
+func (r copyReader) readLog(ctx context.Context, newest pages.Snapshot) error {
+	info, err := r.info(ctx, "EB_", "")
 	if err != nil {
 		return err
 	}
-	found := contents{log: r.streamLog, isIntact: map[pages.ID]bool{}, sums: map[string]uint32{}}
+	dropped := r.origin.position(max(info.State.FirstSeq, 1) - 1)
+	if newest.Through > 0 {
+		dropped = min(dropped, newest.Through)
+	}
+	return r.readEntries(ctx, dropped, r.origin.position(info.State.LastSeq))
+}
+
+// readPages reads the whole stream of snapshots. Its messages come and go meanwhile, so the copy must have only what is
+// wanted both before and after that.
+func (r copyReader) readPages(ctx context.Context, newest pages.Snapshot) error {
+	before, err := r.wanted(ctx)
+	if err != nil {
+		return err
+	}
+	found := contents{log: r.streamLog, subjects: map[string]subjectContents{}}
 	r.appended.Store(true) // so that consume ends if no message comes
 	each := func(m *nats.Msg, meta *nats.MsgMetadata) error {
 		r.appended.Store(true)
@@ -180,44 +190,85 @@ func (r copyReader) readPages(ctx context.Context, through uint64) error {
 	if !errors.Is(err, errEnough) && !errors.Is(err, errStalled) {
 		return err
 	}
-	after, err := r.Pages()
+	after, err := r.wanted(ctx)
 	if err != nil {
 		return err
 	}
-	maps.DeleteFunc(before, func(id pages.ID, _ bool) bool { return found.isIntact[id] || !after[id] })
-	return found.check(through, pages.Sorted(before))
+	maps.DeleteFunc(before.pages, func(id pages.ID, _ bool) bool { return !after.pages[id] })
+	for subject, count := range before.counts {
+		before.counts[subject] = min(count, after.counts[subject])
+	}
+	return found.check(newest, before)
+}
+
+// A wantedContents is what each copy of the stream of snapshots must have.
+type wantedContents struct {
+	pages map[pages.ID]bool
+	// counts has the leader's number of messages for each subject. Even a message that the broker no longer needs must
+	// be readable, because a new server stops fetching at a message that its leader cannot read.
+	counts map[string]uint64
+}
+
+func (r copyReader) wanted(ctx context.Context) (w wantedContents, err error) {
+	if w.pages, err = r.Pages(); err != nil {
+		return w, err
+	}
+	ctx, cancel := context.WithTimeout(ctx, listTime)
+	defer cancel()
+	w.counts, err = r.countMessages(ctx, r.subject(snapshotSubject)+".*")
+	if w.counts[r.indexSubject()] > keptIndexes { // a server that restarts may skip a purge of old indexes
+		w.counts[r.indexSubject()] = keptIndexes
+	}
+	return w, err
 }
 
 // A contents is what one copy of the stream of snapshots has.
 type contents struct {
 	log      *streamLog
-	isIntact map[pages.ID]bool // says it of the last message of each page
-	sums     map[string]uint32 // subject of a snapshot => checksum of its chunks
-	newest   snapshot          // of the last index
+	subjects map[string]subjectContents
+	newest   snapshot // of the last index
+}
+
+type subjectContents struct {
+	count    uint64
+	isIntact bool   // for a page: its last message has the right checksum
+	sum      uint32 // for a snapshot: the checksum of its chunks
 }
 
 func (c *contents) add(m *nats.Msg) {
+	s := c.subjects[m.Subject]
+	s.count++
 	if name, isPage := strings.CutPrefix(m.Subject, c.log.pageSubject("")); isPage {
-		if id, ok := pages.ParseName(name); ok {
-			c.isIntact[id] = id.IsIntact(m.Data)
-		}
+		id, ok := pages.ParseName(name)
+		s.isIntact = ok && id.IsIntact(m.Data)
 	} else if m.Subject != c.log.indexSubject() {
-		c.sums[m.Subject] = crc32.Update(c.sums[m.Subject], crc32.IEEETable, m.Data)
+		s.sum = crc32.Update(s.sum, crc32.IEEETable, m.Data)
 	} else if index := c.log.parseIndex(m.Data); index != nil {
 		c.newest = index[0]
 	}
+	c.subjects[m.Subject] = s
 }
 
-func (c *contents) check(through uint64, missing []pages.ID) error {
+// check requires the wanted contents, and the newest snapshot or a later one.
+func (c *contents) check(newest pages.Snapshot, w wantedContents) error {
+	lacks := func(format string, values ...any) error {
+		return fmt.Errorf("%w: stream EBS_%s lacks %s", broker.ErrDamaged, c.log.name, fmt.Sprintf(format, values...))
+	}
+	missing := slices.DeleteFunc(pages.Sorted(w.pages), func(id pages.ID) bool {
+		return c.subjects[c.log.pageSubject(id.String())].isIntact
+	})
 	switch {
 	case len(missing) > 0:
-		return fmt.Errorf("%w: stream EBS_%s lacks %s, beginning with %s", broker.ErrDamaged, c.log.name,
-			figure.Count(len(missing), "page"), missing[0])
-	case c.newest.Through < through:
-		return fmt.Errorf("%w: stream EBS_%s lacks the index of the snapshot through entry %d", broker.ErrDamaged,
-			c.log.name, through)
-	case c.newest.Through > 0 && c.sums[c.newest.Subject] != state.CRCResidue:
+		return lacks("%s, beginning with %s", figure.Count(len(missing), "page"), missing[0])
+	case c.newest.Through < newest.Through:
+		return lacks("the index of the snapshot through entry %d", newest.Through)
+	case c.newest.Through > 0 && c.subjects[c.newest.Subject].sum != state.CRCResidue:
 		return c.log.snapshotError(c.newest, errBadChunks)
+	}
+	for _, subject := range slices.Sorted(maps.Keys(w.counts)) {
+		if c.subjects[subject].count < w.counts[subject] {
+			return lacks("a message on the subject %q", subject)
+		}
 	}
 	return nil
 }

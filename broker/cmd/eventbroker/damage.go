@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"os"
-	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -79,15 +78,26 @@ func describeCopies(r transfer.Report) (text string) {
 
 // describeRepair returns the steps for a cluster with both a sound and a damaged copy. Otherwise it returns "".
 func describeRepair(h home, r transfer.Report) string {
-	sound := slices.IndexFunc(r.Copies, func(c transfer.ServerCopy) bool { return len(c.Faults) == 0 && c.Unread == "" })
-	if sound < 0 || !slices.ContainsFunc(r.Copies, func(c transfer.ServerCopy) bool { return len(c.Faults) > 0 }) {
+	var sound string
+	hasDamaged := false
+	for _, c := range r.Copies {
+		hasDamaged = hasDamaged || len(c.Faults) > 0
+		if isSound := len(c.Faults) == 0 && c.Unread == ""; isSound && (sound == "" || c.Server == r.Server) {
+			sound = c.Server
+		}
+	}
+	if sound == "" || !hasDamaged {
 		return ""
 	}
-	return fmt.Sprintf("%s\nKeep the replicas running, and let a sound copy lead:\n"+
+	last := "Then stop one damaged server, start it with an empty folder, and check again until its copy is sound."
+	if len(r.Unread) > 0 { // without a second server, the cluster would stand still with one copy
+		last = "Stop no server yet. First make all copies readable, and check again."
+	}
+	return fmt.Sprintf("%s\nKeep the replicas running. As admin, let a sound copy lead; "+
+		"the error \"already leader\" is harmless:\n"+
 		"  nats stream cluster step-down EB_%s --preferred %s\n"+
-		"  nats stream cluster step-down EBS_%[2]s --preferred %[3]s\n"+
-		"Then stop one damaged server, start it with an empty folder, and check again until its copy is sound.",
-		describeFaults(h, r.Faults), h.name, shellWord(r.Copies[sound].Server))
+		"  nats stream cluster step-down EBS_%[2]s --preferred %[3]s\n%s",
+		describeFaults(h, r.Faults), h.name, shellWord(sound), last)
 }
 
 func (a *app) describeCheck(h home, r transfer.Report) string {
@@ -104,8 +114,9 @@ func (a *app) describeCheck(h home, r transfer.Report) string {
 	}
 	text := describeDamage(h, r.Damage) + "\nA salvage keeps:" + contents
 	if h.isCluster() {
-		return fmt.Sprintf("%s\n\nStop the senders and workers, create a cluster with --name %s-new, start its replicas, "+
-			"and run:\n  %s", text, h.name, a.commandLine("salvage", h, []string{h.String() + "-new"}))
+		return fmt.Sprintf("%s\n\nStop the senders and workers, create a cluster with --name %s-new, "+
+			"start its replicas, and run:\n  %s",
+			text, h.name, a.commandLine("salvage", h, []string{h.String() + "-new"}))
 	}
 	return text + "\n\nTo make a sound file, stop all programs that use this one, and run:\n  " +
 		a.commandLine("salvage", h, []string{freePath(h.path + ".new")})

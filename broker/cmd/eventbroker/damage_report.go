@@ -28,6 +28,9 @@ func newDamageReport(r transfer.Report) damageReport {
 	r.Losses = append([]transfer.Loss{}, r.Losses...)
 	r.Gaps = append([]transfer.Period{}, r.Gaps...)
 	r.Renumbered = append([]transfer.Renumbering{}, r.Renumbered...)
+	for i, c := range r.Copies {
+		r.Copies[i].Faults = append([]string{}, c.Faults...)
+	}
 	return damageReport{len(r.Faults) > 0, r}
 }
 

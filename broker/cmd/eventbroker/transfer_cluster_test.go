@@ -74,8 +74,12 @@ func TestCheck_SaysHowToRepairACopy(t *testing.T) {
 			{Server: "a", Faults: []string{"a fault"}}, {Server: "b", Unread: "it is down"}, {Server: "c"},
 		}}
 	assert.Equal(t, "The copy on server a is damaged.\nThe copy on server c is sound.\n", describeCopies(r))
+	r.Unread = []string{"the copy on server b"}
 	assert.Contains(t, describeRepair(h, r), "step-down EBS_shop --preferred c\n")
-	r.Copies = r.Copies[:2]
+	assert.Contains(t, describeRepair(h, r), "Stop no server yet")
+	r.Copies[1].Unread, r.Unread, r.Server = "", nil, "c"
+	assert.Contains(t, describeRepair(h, r), "--preferred c\nThen stop one damaged server")
+	r.Copies = r.Copies[:1]
 	assert.Empty(t, describeRepair(h, r))
 }
 

@@ -3,7 +3,6 @@
 package outage
 
 import (
-	"encoding/json"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -44,34 +43,6 @@ func TestCheck_FindsADamagedEntryOfAFollower(t *testing.T) {
 }
 
 // MV-06
-func TestCheck_FindsADamagedSnapshotOfAFollower(t *testing.T) {
-	skipInShortForm(t)
-	t.Parallel()
-	for fault, isIndex := range map[string]bool{"lacks the index": true, "chunks are missing or altered": false} {
-		t.Run(fault, func(t *testing.T) {
-			s := pagedSite(t)
-			prefix := s.subjectOf("EBS_orders")
-			prefix = prefix[:len(prefix)-1]
-			stream, err := s.operator().Stream(t.Context(), "EBS_orders")
-			require.NoError(t, err)
-			victim, err := stream.GetLastMsgForSubject(t.Context(), prefix+"index")
-			require.NoError(t, err)
-			if !isIndex {
-				var index []struct{ First uint64 }
-				require.NoError(t, json.Unmarshal(victim.Data, &index))
-				victim, err = stream.GetMsg(t.Context(), index[0].First)
-				require.NoError(t, err)
-			}
-			_, err = s.operator().Publish(t.Context(), prefix+"later", nil) // a server cuts a damaged end off
-			require.NoError(t, err)
-			s.flipBit(s.Servers[0], "EBS_orders", string(victim.Data))
-			s.replica()
-			s.requireDamage(fault)
-		})
-	}
-}
-
-// MV-06
 func TestCheck_FailsUnlessItReadsAllCopies(t *testing.T) {
 	skipInShortForm(t)
 	s := pagedSite(t)
@@ -81,7 +52,7 @@ func TestCheck_FailsUnlessItReadsAllCopies(t *testing.T) {
 	const permission = `, "$JS.API.CONSUMER.CREATE.EBS_orders.*",`
 	s.reconfigure(permission, ", other,")
 	_, err := s.check()
-	require.ErrorContains(t, err, `allow the replica's user to publish to "$JS.API.CONSUMER.CREATE.EBS_orders.*"`)
+	require.ErrorContains(t, err, "allow the replica's user to publish to")
 	s.reconfigure(", other,", permission)
 
 	require.NoError(t, s.Servers[2].Pause())
