@@ -77,7 +77,8 @@ func (l *streamLog) checkLog(ctx context.Context) error {
 		if err != nil {
 			return fmt.Errorf("stream EB_%s: %w", l.name, err)
 		}
-		if read.isIn(info.State, l.origin) && since(began) < answerTime { // the answer may have waited for a frozen process
+		isFresh := since(began) < answerTime // the answer may have waited for a frozen process
+		if isFresh && read.isIn(info.State, l.origin) {
 			return nil
 		}
 		time.Sleep(retryPause)

@@ -19,8 +19,8 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/pages"
 )
 
-// A takeover has the log of a frozen replica, whose streams are replaced by others with the same origin. That happens if
-// the servers get an earlier copy of their disks.
+// A takeover has the log of a frozen replica, whose streams are replaced by others with the same origin. That happens
+// if the servers get an earlier copy of their disks.
 type takeover struct {
 	t      *testing.T
 	url    string
@@ -37,12 +37,16 @@ func newTakeover(t *testing.T) *takeover {
 	return &takeover{t: t, url: url, frozen: l}
 }
 
+func deleteStreams(t *testing.T, js jetstream.JetStream) {
+	for _, name := range []string{"EB_orders", "EBS_orders"} {
+		require.NoError(t, js.DeleteStream(testContext(t), name))
+	}
+}
+
 // replace replaces the streams. They then have a longer log, a page and these snapshots.
 func (o *takeover) replace(snapshots ...string) {
 	t := o.t
-	for _, name := range []string{"EB_orders", "EBS_orders"} {
-		require.NoError(t, o.frozen.js.DeleteStream(testContext(t), name))
-	}
+	deleteStreams(t, o.frozen.js)
 	require.NoError(t, createStream(t.Context(), o.frozen.js, "EB_orders", o.frozen.subject(logSubject), 1,
 		o.frozen.origin.sequence(1)))
 	o.next = testLog(t, o.url)

@@ -61,8 +61,8 @@ func newDialer(urls, name string, inbox subject, s Security, logger *slog.Logger
 		o.Servers = append(o.Servers, u.String())
 		d.hosts = append(d.hosts, u.Host)
 	}
-	if new(broker.Limits).CheckName("name", name) != nil {
-		return nil, invalid("name", "%q is not 1 to %d characters out of A-Z a-z 0-9 _ -", name, broker.MaxIdentifier)
+	if err := natsconfig.CheckName(name); err != nil {
+		return nil, err
 	}
 	d.shown = addresses[0].Scheme + "://" + strings.Join(d.hosts, ",") + "/" + name
 	o.Name = "eventbroker " + name
@@ -95,7 +95,7 @@ func (d *dialer) dial(refused func(error)) (*nats.Conn, error) {
 		switch {
 		case strings.Contains(err.Error(), `"`+refusalSubject.of(d.name)+`"`): // permissions for 0.1.0 may lack it
 		case errors.Is(err, nats.ErrPermissionViolation) && strings.Contains(err.Error(), natsconfig.SettingsSubject):
-			refused(errNoSettings)
+			refused(d.mayNotAsk())
 		case errors.Is(err, nats.ErrPermissionViolation),
 			// A client needs only its first subscription.
 			errors.Is(err, nats.ErrMaxSubscriptionsExceeded) && o.InboxPrefix == replicaInbox.of(d.name):

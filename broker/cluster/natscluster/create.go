@@ -29,12 +29,14 @@ func Create(ctx context.Context, url, name string, o ReplicaOptions) error {
 	defer refuse(nil)
 	c := &creation{opener: opener, origin: newOrigin()}
 	l, err := opener.wait(ctx, refuse, c.attempt)
-	if err != nil {
-		if cause := context.Cause(ctx); errors.Is(cause, ErrUnsuitable) || errors.Is(cause, broker.ErrUnreachable) {
-			return cause
-		} else if cause != nil {
-			return ctxerr.Add(ctx, fmt.Errorf("%w: the streams are not ready: %w", broker.ErrTimedOut, cmp.Or(c.last, err)))
-		}
+	switch cause := context.Cause(ctx); {
+	case err == nil:
+	case errors.Is(cause, ErrUnsuitable), errors.Is(cause, broker.ErrUnreachable): // a refusal
+		return cause
+	case cause != nil:
+		return ctxerr.Add(ctx, fmt.Errorf("%w: the streams are not ready: %w; "+
+			"start all servers, and check that their routes connect", broker.ErrTimedOut, cmp.Or(c.last, err)))
+	default:
 		return err
 	}
 	defer l.conn.Close()
@@ -96,8 +98,8 @@ func (c *creation) createLog(ctx context.Context, js jetstream.JetStream, copies
 		if _, err = findStream(ctx, js, "EB_"+c.name); !errors.Is(err, jetstream.ErrStreamNotFound) {
 			return err // another creation was faster
 		}
-		return unsuitable("stream EB_%s: it is lost, because EBS_%[1]s exists; %s. For an empty broker, delete EBS_%[1]s",
-			c.name, lossAdvice)
+		return unsuitable("stream EB_%s: it is lost, because EBS_%[1]s exists; check the servers' folders. "+
+			"To restore a backup or start from nothing, first delete EBS_%[1]s", c.name)
 	}
 	if !errors.Is(err, jetstream.ErrStreamNotFound) {
 		return err

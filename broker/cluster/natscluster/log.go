@@ -95,7 +95,8 @@ func (l *streamLog) handleEntry(m *nats.Msg, meta *nats.MsgMetadata, each func(c
 	}
 	switch {
 	case m.Subject != l.subject(logSubject):
-		return fmt.Errorf("%w: stream EB_%s was deleted and created again", broker.ErrDamaged, l.name)
+		return fmt.Errorf("%w: stream EB_%s was deleted and created again; if you have done that, "+
+			"start this replica again", broker.ErrDamaged, l.name)
 	case l.read.get().isLater(e.Position, e.Time): // a replica that has dropped its state would not notice
 		return fmt.Errorf("%w: stream EB_%s was replaced or has lost its end: it has another entry %d",
 			broker.ErrDamaged, l.name, e.Position)
@@ -123,7 +124,8 @@ func (l *streamLog) consume(ctx context.Context, s jetstream.Stream, t *tail) er
 	l.receipts.Store(receipts)
 	err := l.createConsumer(ctx, s, inbox, t.from)
 	if err == nil && l.settings != nil {
-		// A restart of a server ends its consumers. So no call is answered before such a server has been asked.
+		// A restart of a server ends its consumers. So after a restart of a single server, or of all, no call is
+		// answered before they have been asked.
 		err = l.settings.run(ctx, quietTime)
 	}
 	silence := time.NewTimer(3 * heartbeat)

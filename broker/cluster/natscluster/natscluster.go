@@ -1,6 +1,6 @@
-// Package natscluster lets many processes share one event broker or message broker through NATS JetStream. Start a NATS
-// server and `eventbroker replica`, import this package, and call eventbroker.At. A broker from [Connect] has the order
-// and the retries of [event.New].
+// Package natscluster lets many processes share one event broker or message broker through NATS JetStream. Set up a
+// cluster as `eventbroker replica --help` says, import this package, and call eventbroker.At. A broker from [Connect]
+// has the order and the retries of [event.New].
 //
 // In all functions, url is the address of a server, such as "nats://127.0.0.1:4222", or several with
 // commas between them. The name tells apart the clusters on the same servers; it has 1 to 64

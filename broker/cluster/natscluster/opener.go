@@ -17,7 +17,8 @@ import (
 type opener struct {
 	*dialer
 	ReplicaOptions
-	missing int // attempts in a row that did not find a stream; a starting server may err
+	missing int               // attempts in a row that did not find a stream; a starting server may err
+	probes  map[serverRun]int // see settingsCheck
 }
 
 func newOpener(url, name string, o ReplicaOptions) (*opener, error) {
@@ -28,7 +29,7 @@ func newOpener(url, name string, o ReplicaOptions) (*opener, error) {
 	if o.SnapshotBytes < 0 {
 		return nil, invalid("snapshot_bytes", "%d is negative", o.SnapshotBytes)
 	}
-	return &opener{dialer: d, ReplicaOptions: o}, nil
+	return &opener{dialer: d, ReplicaOptions: o, probes: map[serverRun]int{}}, nil
 }
 
 // wait returns the log when use has succeeded, and waits for servers that are starting. Each attempt connects anew, and
@@ -78,7 +79,7 @@ func (o *opener) checkServers(ctx context.Context, conn *nats.Conn, refused func
 	}
 	l := &streamLog{full: make(chan struct{}, 1), conn: conn, dialer: o.dialer}
 	if !o.TrustServers {
-		l.settings = &settingsCheck{dialer: o.dialer, conn: conn, refuse: refused, greeted: map[serverRun]int{}}
+		l.settings = &settingsCheck{dialer: o.dialer, conn: conn, refuse: refused, probes: o.probes}
 		if err := l.settings.runWithLogins(ctx); err != nil {
 			return nil, err
 		}
@@ -110,12 +111,14 @@ func (o *opener) open(ctx context.Context, l *streamLog) error {
 	if o.missing++; o.missing < maxMissing {
 		return err
 	}
-	name := "EB_" + o.name
+	create := "`eventbroker replica --name " + o.name + " --create`"
 	if l.entries != nil {
-		name = "EBS_" + o.name
+		return unsuitable("stream EBS_%s: it does not exist, although the log does. "+
+			"Either the creation was cut short, or the snapshots are lost. "+
+			"Keep the running replicas alive, run %s, and then `eventbroker check`", o.name, create)
 	}
-	return unsuitable("stream %s: it does not exist. At a first start, run `eventbroker replica --name %s --create`. "+
-		"Otherwise the data is lost or elsewhere, so do not create the stream; %s", name, o.name, lossAdvice)
+	return unsuitable("stream EB_%s: it does not exist. At a first start, run %s. "+
+		"Otherwise the data is lost or elsewhere; %s", o.name, create, lossAdvice)
 }
 
 // findStreams finds and checks both streams. If only the second one is missing, l.entries is set.

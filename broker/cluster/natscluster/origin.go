@@ -20,7 +20,8 @@ import (
 // The streams of version 0.6.0 and earlier have the origin 0.
 type origin uint64
 
-// newOrigin is above all sequence numbers of earlier logs, because no log takes an entry in each microsecond.
+// newOrigin is above all sequence numbers of earlier logs, because no log takes an entry in each microsecond. That
+// needs a clock that is not behind the creation of these logs, and it matters only for a late purge of the log.
 func newOrigin() origin { return origin(time.Now().UnixMicro()) }
 
 func originOf(log jetstream.StreamConfig) origin { return origin(max(log.FirstSeq, 1) - 1) }

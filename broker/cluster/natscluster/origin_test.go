@@ -141,7 +141,7 @@ func TestOrigin_AllLateRequestsAreHarmless(t *testing.T) {
 					regexp.MustCompile(`PURGE.EBS_orders.*\n.*\.p\d`).MatchString(all)
 			})
 			require.NoError(t, errors.Join(b.Close(), old.Close()))
-			require.NoError(t, errors.Join(js.DeleteStream(t.Context(), "EB_orders"), js.DeleteStream(t.Context(), "EBS_orders")))
+			deleteStreams(t, js)
 
 			first := startReplica(t, url, o)
 			send()
@@ -173,13 +173,14 @@ func TestOrigin_LateRequestsChangeNoStream(t *testing.T) {
 	require.NoError(t, errors.Join(old.PutPage(t.Context(), "1-a", []byte("old")),
 		old.PutPage(t.Context(), "1-a", []byte("repaired")), old.DeletePage(t.Context(), "1-a")))
 	late := slices.DeleteFunc(tap.publications(), func(m string) bool { return strings.Contains(m, "STREAM.CREATE") })
-	require.NoError(t, errors.Join(old.js.DeleteStream(t.Context(), "EB_orders"), old.js.DeleteStream(t.Context(), "EBS_orders")))
+	deleteStreams(t, old.js)
 
 	next := testLog(t, url)
 	fill(t, next, 7, 1)
 	require.NoError(t, next.PutPage(t.Context(), "1-a", []byte("new")))
 	before := [2]jetstream.StreamState{stateOf(t, next.entries), stateOf(t, next.snapshots)}
 	deliverLate(t, url, late)
-	assert.Equal(t, before, [2]jetstream.StreamState{stateOf(t, next.entries), stateOf(t, next.snapshots)})
+	after := [2]jetstream.StreamState{stateOf(t, next.entries), stateOf(t, next.snapshots)}
+	assert.Equal(t, before, after)
 	assert.ErrorContains(t, old.Tail(testContext(t), 1, nil), "stream EB_orders was deleted and created again")
 }

@@ -136,7 +136,8 @@ func (r *Replica) run(ctx context.Context, ready chan<- struct{}) error {
 	}
 	tasks.Go(func() { every(ctx, switchTime, r.watchProgress()) })
 	if s := r.log.settings; s != nil { // a server may return without ending the replica's connection or consumer
-		tasks.Go(func() { every(ctx, settingsInterval, func() { _ = s.runWithLogins(ctx) }) }) // a fault stops the replica
+		ask := func() { _ = s.runWithLogins(ctx) } // an unsafe server stops the replica
+		tasks.Go(func() { every(ctx, settingsInterval, ask) })
 	}
 	tasks.Go(func() {
 		select {

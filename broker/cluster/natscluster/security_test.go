@@ -131,7 +131,8 @@ func TestSecurity_Credentials(t *testing.T) {
 
 // copyHere copies the files into the current folder, and returns their relative paths.
 func copyHere(t *testing.T, s Security) Security {
-	for name, path := range map[string]*string{"creds": &s.Credentials, "ca": &s.CA, "cert": &s.Certificate, "key": &s.Key} {
+	paths := map[string]*string{"creds": &s.Credentials, "ca": &s.CA, "cert": &s.Certificate, "key": &s.Key}
+	for name, path := range paths {
 		if *path != "" {
 			content, err := os.ReadFile(*path)
 			require.NoError(t, errors.Join(err, os.WriteFile(name, content, 0o600)))
@@ -207,7 +208,8 @@ func TestSecurity_PrintedPermissions(t *testing.T) {
 	b := connect(t, as("client:secret"), Security{})
 	entries, err := r.log.js.Stream(testContext(t), "EB_orders")
 	require.NoError(t, err)
-	for n := 0; n < 4 || stateOf(t, entries).FirstSeq < r.log.origin.sequence(2); n++ { // needs flow control, snapshots and purging
+	// This needs flow control, snapshots and purging.
+	for n := 0; n < 4 || stateOf(t, entries).FirstSeq < r.log.origin.sequence(2); n++ {
 		publish(t, b, strings.Repeat("x", 1<<20))
 	}
 	peeked, err := b.Peek("t", "", 0, 0, 1) // a query with a long answer

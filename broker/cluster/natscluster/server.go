@@ -17,8 +17,8 @@ func checkServer(version string, jetStream bool, maxPayload int64) error {
 	case major < 2 || (major == 2 && minor < 12):
 		return unsuitable("server: its version is %s; use 2.12 or later", version)
 	case !jetStream:
-		return unsuitable("server: JetStream is off; start nats-server with --jetstream, " +
-			"or for a leaf node, give the address of its hub")
+		return unsuitable("server: JetStream is off; start it with the configuration that " +
+			"`eventbroker replica --print-config` prints, or for a leaf node, give the address of its hub")
 	}
 	return checkPayload(maxPayload)
 }
@@ -44,28 +44,11 @@ func (d *dialer) checkAddresses(conn *nats.Conn) (silent []string, err error) {
 	if len(d.hosts) == 1 || !runsAlone(conn) {
 		return nil, nil
 	}
-	ids := make([]string, len(d.hosts)) // "" if the address does not answer
-	var dials sync.WaitGroup
-	for i, address := range d.options.Servers {
-		dials.Go(func() {
-			o := d.options
-			o.Servers = []string{address}
-			o.AsyncErrorCB = func(*nats.Conn, *nats.Subscription, error) {}
-			if other, err := o.Connect(); err == nil {
-				defer other.Close()
-				ids[i] = own
-				if jetStream, _ := other.ConnectedServerJetStream(); jetStream {
-					ids[i] = other.ConnectedServerId()
-				}
-			}
-		})
-	}
-	dials.Wait()
 	var others []string
-	for i, id := range ids {
-		if id == "" {
+	for i, a := range dialEach(d.options, d.options.Servers) {
+		if a.id == "" {
 			silent = append(silent, d.hosts[i])
-		} else if id != own {
+		} else if a.hasJetStream && a.id != own {
 			others = append(others, d.hosts[i])
 		}
 	}
@@ -78,4 +61,32 @@ func (d *dialer) checkAddresses(conn *nats.Conn) (silent []string, err error) {
 			conn.ConnectedAddr(), strings.Join(others, " and "))
 	}
 	return silent, nil
+}
+
+// A dialed is the result of connecting to one address.
+type dialed struct {
+	id           string // of the server; empty after an error
+	hasJetStream bool
+	err          error
+}
+
+// dialEach connects to all addresses at once, and closes the connections.
+func dialEach(o nats.Options, addresses []string) []dialed {
+	results := make([]dialed, len(addresses))
+	o.AsyncErrorCB = func(*nats.Conn, *nats.Subscription, error) {} // the default prints
+	var dials sync.WaitGroup
+	for i, address := range addresses {
+		dials.Go(func() {
+			own := o
+			own.Servers = []string{address}
+			conn, err := own.Connect()
+			if results[i].err = err; err == nil {
+				defer conn.Close()
+				results[i].id = conn.ConnectedServerId()
+				results[i].hasJetStream, _ = conn.ConnectedServerJetStream()
+			}
+		})
+	}
+	dials.Wait()
+	return results
 }

@@ -4,19 +4,14 @@ package natscluster
 // system account can ask them for their settings, so their configuration must export that request.
 
 import (
-	"bufio"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"maps"
-	"net"
 	"net/netip"
-	"net/url"
 	"slices"
 	"strings"
-	"sync"
 	"sync/atomic"
 	"time"
 
@@ -27,23 +22,36 @@ import (
 
 const (
 	settingsInterval = time.Second
-	maxUnanswered    = 5 // requests in a row without a responder; a server that reloads may lack the export for a moment
-	maxGreetings     = 3 // attempts to read the greeting of one server
+	maxUnanswered    = 5 // requests in a row without a responder; a server that reloads lacks the export for a moment
+	maxProbes        = 3 // attempts to learn whether one server admits strangers
 
-	configAdvice = "\n`eventbroker replica --print-config` prints a complete configuration. " +
+	settingsAdvice = "\nThen start the replicas again. " +
 		"If you cannot configure the servers, but know that they are safe, pass --trust-servers"
-
-	settingsLines = `Add these lines to the configuration of each server, and restart it:
-  in the block jetstream:    ` + natsconfig.Sync + `
-  in the block accounts:     ` + natsconfig.Export + `
-  in the replica's account:  ` + natsconfig.Import + `
-  if the replica's user has permissions, in publish: "` + natsconfig.SettingsSubject + `"
-If a server has records but no accounts yet, see the changelog first, because streams belong to their account.` +
-		configAdvice
 )
 
-// errNoSettings is for servers that do not export the request, and for a user who may not make it.
-var errNoSettings = unsuitable("server: it does not say whether it syncs each write. %s", settingsLines)
+// permissionAdvice has all permissions that a replica of version 0.6.0 did not need.
+func (d *dialer) permissionAdvice() string {
+	return fmt.Sprintf(`allow the replica's user to publish to "%s", "$JS.API.CONSUMER.CREATE.EBS_%s.*"`,
+		natsconfig.SettingsSubject, d.name)
+}
+
+// mayNotAsk returns the error for a user without the permission.
+func (d *dialer) mayNotAsk() error {
+	return unsuitable("server: it does not say whether it syncs each write; %s%s", d.permissionAdvice(), settingsAdvice)
+}
+
+// doesNotSay returns the text for a server that does not export the request.
+func (c *settingsCheck) doesNotSay() string {
+	return fmt.Sprintf(`server %q: it does not say whether it syncs each write.
+Start it with the configuration that %s prints. If it has records but no accounts,
+see the changelog first, because streams belong to their account. Or add these lines to your own configuration:
+  in the block jetstream:    %s
+  in the block accounts:     %s
+  in the replica's account:  %s
+With a system_account, write its name for the account "$SYS". With permissions, %s.%s`,
+		c.conn.ConnectedServerName(), "`eventbroker replica --print-config`", natsconfig.Sync, natsconfig.Export,
+		natsconfig.Import, c.permissionAdvice(), settingsAdvice)
+}
 
 // A serverRun is a server from its start or reload until the next one.
 type serverRun struct {
@@ -55,7 +63,10 @@ type serverRun struct {
 type serverSettings struct {
 	serverRun
 	Name         string `json:"server_name"`
-	Host         string `json:"host"`
+	Host         string `json:"host"`      // for clients; with client_advertise, that name
+	HTTPHost     string `json:"http_host"` // unless it is set, the address on which the server listens for clients
+	HTTPPort     int    `json:"http_port"`
+	HTTPSPort    int    `json:"https_port"`
 	AuthRequired bool   `json:"auth_required"`
 	TLSVerify    bool   `json:"tls_verify"`
 	Remotes      int    `json:"remotes"` // the other servers to which it has a route
@@ -66,10 +77,18 @@ type serverSettings struct {
 	}
 }
 
+// listensOn returns the address for clients, as far as the server tells it.
+func (s serverSettings) listensOn() string {
+	if s.HTTPPort == 0 && s.HTTPSPort == 0 {
+		return s.HTTPHost
+	}
+	return s.Host
+}
+
 // needsLogin reports whether other machines can connect without a certificate.
 func (s serverSettings) needsLogin() bool {
-	ip, _ := netip.ParseAddr(s.Host) // a name gives the zero value
-	return !ip.IsLoopback() && s.Host != "localhost" && !s.TLSVerify
+	ip, _ := netip.ParseAddr(s.listensOn()) // a name gives the zero value
+	return !ip.IsLoopback() && s.listensOn() != "localhost" && !s.TLSVerify
 }
 
 // check returns an error with all that the server's configuration lacks.
@@ -81,14 +100,15 @@ func (s serverSettings) check() error {
 	}
 	if s.needsLogin() && !s.AuthRequired {
 		faults = append(faults, fmt.Sprintf("it listens on %q without a login, so other machines can read and delete "+
-			"all records. Remove no_auth_user from its configuration, and give each user a password:\n"+
-			"  users: [{user: replica, password: $REPLICA_PASSWORD}, ...]\n"+
-			"Or keep it to its own machine, and restart it:\n  listen: 127.0.0.1:4222", s.Host))
+			"all records. Keep it to its own machine with this line, and restart it:\n  listen: 127.0.0.1:4222\n"+
+			"Or remove no_auth_user and each user without a password, and put the replica's login into NATS_URL:\n"+
+			"  users: [{user: replica, password: $REPLICA_PASSWORD}, {user: client, password: $CLIENT_PASSWORD}]",
+			s.listensOn()))
 	}
 	if len(faults) == 0 {
 		return nil
 	}
-	return unsuitable("server %q: %s%s", s.Name, strings.Join(faults, "\nAlso, "), configAdvice)
+	return unsuitable("server %q: %s%s", s.Name, strings.Join(faults, "\nAlso, "), settingsAdvice)
 }
 
 // A settingsCheck refuses servers that could lose or leak records. Only one goroutine may call runWithLogins.
@@ -97,7 +117,7 @@ type settingsCheck struct {
 	conn       *nats.Conn
 	refuse     func(error)
 	unanswered atomic.Int64      // requests in a row without a responder
-	greeted    map[serverRun]int // the attempts to read its greeting; maxGreetings once that has worked
+	probes     map[serverRun]int // the attempts to connect as a stranger; maxProbes once the result is certain
 }
 
 // run asks all servers that are up, and calls c.refuse if one is unsuitable. It fails unless the server of the
@@ -110,7 +130,7 @@ func (c *settingsCheck) run(ctx context.Context, wait time.Duration) error {
 // runWithLogins is run, and also finds the servers that let a connection without a login be some user.
 func (c *settingsCheck) runWithLogins(ctx context.Context) error {
 	servers, err := c.ask(ctx, answerTime)
-	c.correctLogins(ctx, servers)
+	c.correctLogins(servers)
 	return c.judge(servers, err)
 }
 
@@ -136,7 +156,7 @@ func (c *settingsCheck) ask(ctx context.Context, wait time.Duration) (map[string
 			return servers, err
 		}
 		if c.unanswered.Add(1) >= maxUnanswered {
-			return nil, errNoSettings
+			return nil, unsuitable("%s", c.doesNotSay())
 		}
 		time.Sleep(retryPause)
 	}
@@ -161,8 +181,7 @@ func (c *settingsCheck) askOnce(ctx context.Context, wait time.Duration) (map[st
 		case errors.Is(err, context.DeadlineExceeded) && hasOwn:
 			return servers, nil
 		case errors.Is(err, context.DeadlineExceeded):
-			return servers, errors.New("the server does not answer whether it syncs each write. " +
-				"If that lasts: " + settingsLines)
+			return servers, errors.New("the server is slow, or else: " + c.doesNotSay())
 		case err != nil:
 			return servers, err
 		}
@@ -177,48 +196,31 @@ func (c *settingsCheck) askOnce(ctx context.Context, wait time.Duration) (map[st
 	return servers, nil
 }
 
-// correctLogins clears AuthRequired for the servers with a no_auth_user. Only their greeting shows that setting.
-func (c *settingsCheck) correctLogins(ctx context.Context, servers map[string]serverSettings) {
+// correctLogins clears AuthRequired for the servers that admit a connection without a login. Their settings do not show
+// a no_auth_user. A server logs each refused connection, so each is tried only once between its starts and reloads.
+func (c *settingsCheck) correctLogins(servers map[string]serverSettings) {
 	var unknown []serverSettings
 	for _, s := range servers {
-		if s.needsLogin() && c.greeted[s.serverRun] < maxGreetings {
+		if s.needsLogin() && c.probes[s.serverRun] < maxProbes {
 			unknown = append(unknown, s)
 		}
 	}
 	if len(unknown) == 0 {
 		return
 	}
-	addresses := c.conn.Servers() // also those that the servers have announced
-	greetings := make([]serverSettings, len(addresses))
-	var dials sync.WaitGroup
-	for i, address := range addresses {
-		dials.Go(func() { greetings[i] = c.readGreeting(ctx, address) })
-	}
-	dials.Wait()
+	stranger := c.options
+	stranger.User, stranger.Password, stranger.Token, stranger.Nkey = "", "", "", ""
+	stranger.UserInfo, stranger.TokenHandler, stranger.UserJWT, stranger.SignatureCB = nil, nil, nil, nil
+	// These URLs have no logins, and include those that the servers have announced.
+	answers := dialEach(stranger, c.conn.Servers())
+	isCertain := !slices.ContainsFunc(answers, func(a dialed) bool { return a.err != nil && !isDenial(a.err) })
 	for _, s := range unknown {
-		c.greeted[s.serverRun]++
-		if i := slices.IndexFunc(greetings, func(g serverSettings) bool { return g.ID == s.ID }); i >= 0 {
-			c.greeted[s.serverRun] = maxGreetings
-			s.AuthRequired = greetings[i].AuthRequired
+		if c.probes[s.serverRun]++; isCertain {
+			c.probes[s.serverRun] = maxProbes
+		}
+		if slices.ContainsFunc(answers, func(a dialed) bool { return a.id == s.ID }) {
+			s.AuthRequired = false
 			servers[s.ID] = s
 		}
 	}
-}
-
-// readGreeting returns the zero value if no greeting comes, as behind a WebSocket. nats.go is of no use here, because
-// it replaces the greeting by a later message, which always demands a login.
-func (c *settingsCheck) readGreeting(ctx context.Context, address string) (greeting serverSettings) {
-	u, err := url.Parse(address)
-	if err != nil || strings.HasPrefix(u.Scheme, "ws") || c.options.CustomDialer != nil {
-		return greeting
-	}
-	conn, err := (&net.Dialer{Timeout: answerTime}).DialContext(ctx, "tcp", u.Host)
-	if err != nil {
-		return greeting
-	}
-	defer func() { _ = conn.Close() }()
-	_ = conn.SetDeadline(time.Now().Add(answerTime)) // fails only after Close
-	line, _ := bufio.NewReader(io.LimitReader(conn, 64<<10)).ReadString('\n')
-	_ = json.Unmarshal([]byte(strings.TrimPrefix(line, "INFO ")), &greeting) // then it has no ID
-	return greeting
 }

@@ -31,7 +31,7 @@ const (
 func requireUnsuitable(t *testing.T, err error, parts ...string) {
 	t.Helper()
 	require.ErrorIs(t, err, ErrUnsuitable)
-	for _, part := range append(parts, "--print-config", "--trust-servers") {
+	for _, part := range append(parts, "--trust-servers") {
 		require.ErrorContains(t, err, part)
 	}
 }
@@ -45,13 +45,18 @@ func waitForEnd(r *Replica) error {
 // CL-20
 func TestSettings_AnUnsafeServerIsRefusedUnlessItIsTrusted(t *testing.T) {
 	t.Parallel()
-	lines := []string{doesNotSay, natsconfig.Sync, natsconfig.Export, natsconfig.Import}
+	lines := []string{doesNotSay, "--print-config", natsconfig.Sync, natsconfig.Export, natsconfig.Import}
 	for name, c := range map[string]struct {
 		natstest.Options
 		want []string
 	}{
-		"no sync":      {natstest.Options{Replace: withoutSync}, []string{`"server0": ` + lacksSync, natsconfig.Sync}},
-		"a rare sync":  {natstest.Options{Replace: []string{natsconfig.Sync, "sync_interval: 1s"}}, []string{lacksSync}},
+		"no sync": {natstest.Options{Replace: withoutSync}, []string{`"server0": ` + lacksSync, natsconfig.Sync}},
+		"a rare sync": {
+			natstest.Options{Replace: []string{natsconfig.Sync, "sync_interval: 1s"}}, []string{lacksSync},
+		},
+		"a local name for an open port": {
+			natstest.Options{Config: "client_advertise: localhost", Replace: onAllAddresses}, []string{lacksLogin},
+		},
 		"no import":    {natstest.Options{Replace: withoutImport}, lines},
 		"no accounts":  {natstest.Options{WithoutAccounts: true}, lines},
 		"no_auth_user": {natstest.Options{Replace: onAllAddresses}, []string{lacksLogin, "listen: 127.0.0.1"}},
@@ -59,12 +64,18 @@ func TestSettings_AnUnsafeServerIsRefusedUnlessItIsTrusted(t *testing.T) {
 			natstest.Options{Replace: append(withoutSync, onAllAddresses...)}, []string{lacksSync, lacksLogin},
 		},
 		"no permission": {
-			natstest.Options{Logins: "orders", Replace: []string{`, "` + natsconfig.SettingsSubject + `",`, ","}}, lines,
+			natstest.Options{Logins: "orders", Replace: []string{`, "` + natsconfig.SettingsSubject + `",`, ","}},
+			[]string{doesNotSay, `to publish to "` + natsconfig.SettingsSubject},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			open := natstest.New(t, 1, c.Options).URL()
+			servers := natstest.New(t, 1, c.Options)
+			if c.Config != "" { // a port for monitoring hides the address for clients
+				servers.Servers[0].Kill()
+				require.NoError(t, errors.Join(servers.Servers[0].Edit("http:", "#"), servers.Servers[0].Start()))
+			}
+			open := servers.URL()
 			url := open
 			if c.Logins != "" {
 				url = natstest.As("replica", url)
@@ -97,7 +108,9 @@ func TestSettings_APasswordOrACertificateIsALogin(t *testing.T) {
 
 	s := selfSigned(t)
 	c = natstest.New(t, 1, natstest.Options{Config: withTLS(s), Replace: onAllAddresses})
-	startReplica(t, c.URL(), ReplicaOptions{Security: s})
+	r = startReplica(t, c.URL(), ReplicaOptions{Security: s})
+	require.NoError(t, c.Servers[0].Reconfigure("verify: true", "verify: false"))
+	requireUnsuitable(t, waitForEnd(r), lacksLogin)
 }
 
 // CL-20. The send is waiting when the server returns.

@@ -30,7 +30,8 @@ var remedies = map[jetstream.ErrorCode]string{
 }
 
 // lossAdvice is for a stream that has existed.
-const lossAdvice = "check the name, the address, the account, and the servers' folders and volumes, or restore a backup"
+const lossAdvice = "check the name, the address, the account, and the servers' folders and volumes. " +
+	"Only if the data is gone, run --create, start the replicas, and restore a backup"
 
 // findStream fails with [jetstream.ErrStreamNotFound] if the stream is missing.
 func findStream(ctx context.Context, js jetstream.JetStream, name string) (jetstream.Stream, error) {
@@ -49,7 +50,7 @@ func findStream(ctx context.Context, js jetstream.JetStream, name string) (jetst
 // streamError returns the error for a failed request about a stream.
 func streamError(name string, err error) error {
 	if errors.Is(err, jetstream.ErrJetStreamNotEnabledForAccount) {
-		return unsuitable("account: JetStream is off for it")
+		return unsuitable("account: JetStream is off for it; add `jetstream: enabled` to the account")
 	}
 	if refusal, ok := errors.AsType[*jetstream.APIError](err); ok && remedies[refusal.ErrorCode] != "" {
 		return unsuitable("stream %s: %s; %s", name, describe(refusal), remedies[refusal.ErrorCode])
@@ -63,8 +64,9 @@ func streamFault(c jetstream.StreamConfig, subject string, copies int) string {
 	case !slices.Equal(c.Subjects, []string{subject}) || len(c.Sources) > 0 || c.SubjectTransform != nil:
 		return "it must store the subject " + subject + " and nothing else"
 	case c.Replicas < copies:
-		return fmt.Sprintf("num_replicas is %d; raise it to %d (nats stream edit --replicas), or lower --copies",
-			c.Replicas, copies)
+		// After more copies are added to a stream, a common crash can make NATS 2.15.4 lose the later entries.
+		return fmt.Sprintf("num_replicas is %d; pass --copies %[1]d, "+
+			"or for %d copies, move the broker to a new cluster", c.Replicas, copies)
 	case c.Storage != jetstream.FileStorage:
 		return "storage must be file, otherwise a restart loses entries"
 	case c.PersistMode == jetstream.AsyncPersistMode:

@@ -41,7 +41,7 @@ func TestCheck_Stream(t *testing.T) {
 	l := testLog(t, url)
 	type config = jetstream.StreamConfig
 	good := l.entries.CachedInfo().Config
-	assert.Contains(t, streamFault(good, good.Subjects[0], 3), "num_replicas is 1; raise it to 3")
+	assert.Contains(t, streamFault(good, good.Subjects[0], 3), "num_replicas is 1; pass --copies 1")
 	for reason, spoil := range map[string]func(*config){
 		"must store the subject": func(c *config) { c.Subjects = []string{"other"} },
 		"storage":                func(c *config) { c.Storage = jetstream.MemoryStorage },

@@ -3,6 +3,7 @@
 package natsconfig
 
 import (
+	"fmt"
 	"net"
 	"net/netip"
 	"regexp"
@@ -41,7 +42,8 @@ accounts {
 `
 
 // In the cluster's block, a password protects the routes, too, because the authority may sign other certificates.
-const clustered = `# One of three NATS servers. Start it with an empty store_dir, in a folder with server.pem, server.key and ca.pem.
+const clustered = `# One of three NATS servers.
+# Start it in a folder with server.pem, server.key and ca.pem, and for the first time with an empty store_dir.
 # Its environment needs ADMIN_PASSWORD, CLIENT_PASSWORD, REPLICA_PASSWORD, ROUTE_PASSWORD and ROUTES, which is
 # [nats://route:PASSWORD@HOST1:6222, nats://route:PASSWORD@HOST2:6222, nats://route:PASSWORD@HOST3:6222].
 server_name: "<host>"
@@ -85,9 +87,18 @@ accounts {
 
 var hostName = regexp.MustCompile(`^(?i)([a-z0-9_-]+\.)*[a-z][a-z0-9_-]*$`)
 
+// CheckName validates the name of a cluster. The error does not show the name, which may be a misplaced URL.
+func CheckName(name string) error {
+	if new(broker.Limits).CheckName("name", name) == nil {
+		return nil
+	}
+	reason := fmt.Sprintf("must have 1 to %d characters out of A-Z a-z 0-9 _ -", broker.MaxIdentifier)
+	return &broker.ArgumentError{Argument: "name", Reason: reason}
+}
+
 // Clustered configures the server on this host as one of three, with TLS and with logins for the broker of this name.
 func Clustered(name, host string) (string, error) {
-	if err := new(broker.Limits).CheckName("name", name); err != nil {
+	if err := CheckName(name); err != nil {
 		return "", err
 	}
 	ip, err := netip.ParseAddr(host)

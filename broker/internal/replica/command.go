@@ -10,6 +10,7 @@ import (
 	"log/slog"
 	"os"
 	"os/signal"
+	"slices"
 	"strings"
 	"syscall"
 	"text/tabwriter"
@@ -52,7 +53,7 @@ Options:
 %[2]s
 Exit status:
   0  stopped by a signal; with --status, a replica is healthy; with --create,
-     the cluster is new; with --max-bytes, the broker has that limit
+     a stream was missing; with --max-bytes, the broker has that limit
   1  the servers refuse the replica, or it cannot listen; with --status, no
      replica is healthy; with --create, the cluster exists, or the servers are not
      ready within a minute; with --max-bytes, the change is refused or unconfirmed
@@ -107,7 +108,8 @@ func Run(ctx context.Context, program string, arguments []string, out io.Writer)
 	host := flags.String("host", "", "with --print-config, the `HOST` of one of three servers")
 	maxBytes := flags.Int64("max-bytes", 0, "let the running cluster's event broker store this many `BYTES`, and exit")
 	listen := flags.String("listen", "", "serve /metrics and /healthz on `HOST:PORT`, without authentication")
-	flags.IntVar(&o.Copies, "copies", 0, "store the data on `N` servers (default 3, or 1 on a server that runs alone)")
+	flags.IntVar(&o.Copies, "copies", 0,
+		"store the data on `N` servers; for --create and each replica (default 3, or 1 on a lone server)")
 	flags.IntVar(&o.SnapshotBytes, "snapshot-bytes", 0,
 		"save a snapshot after this many `BYTES` of log (default 16777216)")
 	flags.BoolVar(&o.TrustServers, "trust-servers", false,
@@ -124,6 +126,8 @@ func Run(ctx context.Context, program string, arguments []string, out io.Writer)
 	switch {
 	case errors.Is(err, pflag.ErrHelp):
 		return nil
+	case err != nil && slices.Contains(arguments, "--no-create"):
+		return usagef("delete --no-create, because a replica never creates a cluster")
 	case err != nil:
 		option, _, _ := strings.Cut(err.Error(), "=") // the value may be a password
 		return usagef("%s", option)

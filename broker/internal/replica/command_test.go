@@ -27,11 +27,11 @@ func TestWrongArguments(t *testing.T) {
 		"--name a --server= --ca missing":           "--server is empty",
 		"--name a --server 127.0.0.1:1/secret":      "--server: the path after 127.0.0.1:1 would be ignored",
 		"--name a --create --status":                "--create excludes",
-		"--name a --no-create":                      "unknown flag: --no-create",
+		"--name a --no-create":                      "delete --no-create",
 		"--name a --host b":                         "--host needs --print-config",
 		"--print-config --host b":                   "--host needs --name",
 		"--print-config --server nats://secret@b":   "--print-config excludes --server",
-		"--print-config --name a.b --host b":        "--name: ",
+		"--print-config --name secret@b --host b":   "--name: ",
 		"--print-config --name a --host=":           "--host: must be",
 		"--print-config --name a --host 0.0.0.0":    "--host: must be",
 		"--print-config --name a --host 10.0.0.256": "--host: must be",
@@ -103,7 +103,7 @@ func TestRunsUntilSIGTERM(t *testing.T) {
 	assert.Equal(t, 1, exit("--status"))
 	assert.Equal(t, 3, exit("--copies=3"))
 	assert.Equal(t, 0, exit("--create"))
-	assert.Equal(t, "Created the cluster orders.\n", out.String())
+	assert.Equal(t, "Created the missing streams of the cluster orders.\n", out.String())
 	assert.Equal(t, 1, exit("--create"), "so it cannot stay in a start script")
 
 	replica := natstest.Process{

@@ -48,6 +48,6 @@ func createCluster(ctx context.Context, url, name string, o natscluster.ReplicaO
 	case err != nil:
 		return err
 	}
-	_, err := fmt.Fprintf(out, "Created the cluster %s.\n", name)
+	_, err := fmt.Fprintf(out, "Created the missing streams of the cluster %s.\n", name)
 	return err
 }

@@ -170,7 +170,7 @@ func (s *setup) requireAnswered(b *event.Broker, answered *[powerSenders]atomic.
 				break
 			}
 			for _, r := range records {
-				require.True(s.t, r.Payload == numberedPayload(checked[i]), "partition %d has another record %d", i, checked[i])
+				require.Equal(s.t, numberedPayload(checked[i]), r.Payload, "partition %d", i)
 				checked[i]++
 			}
 		}

@@ -3,8 +3,7 @@
 package released_test
 
 import (
-	"os"
-	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -24,8 +23,9 @@ func testUpgradeSteps(t *testing.T, release string, old, today clusterPrograms) 
 			require.Equal(t, 3, r.exitCode(r.startReplica(today)))
 			server := r.servers.Servers[0]
 			r.stop(&server.Process)
-			store := filepath.Join(server.Dir, "jetstream")
-			require.NoError(t, os.Rename(filepath.Join(store, "$G"), filepath.Join(store, "brokers")))
+			const move = `mkdir -p data/jetstream/brokers && mv 'data/jetstream/$G/streams' data/jetstream/brokers/`
+			require.Contains(t, todaysTree(t).read(t, "CHANGELOG.md"), move)
+			todaysTree(t).run(t, "sh", "-c", strings.ReplaceAll(move, "data/", server.Dir+"/"))
 			require.NoError(t, server.Configure(natstest.Options{}))
 			require.NoError(t, server.Start())
 			r.awaitProgress()
