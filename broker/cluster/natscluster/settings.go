@@ -22,14 +22,14 @@ import (
 
 const (
 	settingsInterval = time.Second
-	maxUnanswered    = 5 // requests in a row without a responder; a server that reloads lacks the export for a moment
-	maxProbes        = 3 // attempts to learn whether one server admits strangers
+	maxUnanswered    = 20 // requests in a row without a responder; a reload may hide the export for a moment
+	maxProbes        = 3  // attempts to learn whether one server admits strangers
 
 	settingsAdvice = "\nThen start the replicas again. " +
 		"If you cannot configure the servers, but know that they are safe, pass --trust-servers"
 )
 
-// permissionAdvice has all permissions that a replica of version 0.6.0 did not need.
+// permissionAdvice names the permissions for the settings and for a check together, so that one edit adds both.
 func (d *dialer) permissionAdvice() string {
 	return fmt.Sprintf(`allow the replica's user to publish to "%s", "$JS.API.CONSUMER.CREATE.EBS_%s.*"`,
 		natsconfig.SettingsSubject, d.name)
@@ -181,7 +181,7 @@ func (c *settingsCheck) askOnce(ctx context.Context, wait time.Duration) (map[st
 		case errors.Is(err, context.DeadlineExceeded) && hasOwn:
 			return servers, nil
 		case errors.Is(err, context.DeadlineExceeded):
-			return servers, errors.New("the server is slow, or else: " + c.doesNotSay())
+			return servers, errors.New("no answer yet; if that lasts, " + c.doesNotSay())
 		case err != nil:
 			return servers, err
 		}
