@@ -58,7 +58,7 @@ func (r *clusterRig) countInPages(pattern string) int {
 	record := regexp.MustCompile(pattern)
 	found := map[string]bool{}
 	for subject := range info.State.Subjects {
-		if !strings.Contains(subject, ".snapshot.p") {
+		if subject[strings.LastIndex(subject, ".")+1] != 'p' {
 			continue
 		}
 		page, err := js.GetLastMsg("EBS_shop", subject)
