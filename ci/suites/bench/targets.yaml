@@ -178,7 +178,7 @@ tables:
 
   - name: cluster
     page: broker/docs/performance.md
-    group: serve
+    group: servers
     rounds: 3
     columns: *speed
     rows:
@@ -191,7 +191,7 @@ tables:
 
   - name: network
     page: broker/docs/performance.md
-    group: serve
+    group: servers
     rounds: 1
     columns:
       - {title: rate, side: "serve go {}+distant 3 -> time", unit: /s}
@@ -217,7 +217,7 @@ tables:
 
   - name: cluster-batches
     page: broker/docs/performance.md
-    group: serve
+    group: servers
     rounds: 3
     columns:
       - {title: rate, side: "serve {} 3 -> time", unit: /s}

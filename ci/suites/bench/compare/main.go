@@ -31,6 +31,12 @@ const sizeGroup = "size"
 // diskGroup has the tables of the pages whose sends wait for the disk.
 const diskGroup = "disk"
 
+// serversGroup has the tables of the pages that compare a cluster with JetStream.
+const serversGroup = "servers"
+
+// separateGroups can be written alone, so each names its own run.
+var separateGroups = []string{diskGroup, serversGroup, sizeGroup}
+
 // againstTable compares this checkout with the commit of --against, and runs only with that flag.
 const againstTable = "against"
 
@@ -61,7 +67,7 @@ func main() {
 }
 
 func (o options) check() error {
-	hasWholePages := slices.Contains([]string{"", allPages, diskGroup, sizeGroup}, o.only)
+	hasWholePages := o.only == "" || o.only == allPages || slices.Contains(separateGroups, o.only)
 	switch {
 	case flag.NArg() > 0:
 		return fmt.Errorf("takes no argument %q", flag.Arg(0))
@@ -70,7 +76,7 @@ func (o options) check() error {
 	case o.only == againstTable && o.against == "":
 		return errors.New("--only against: needs --against COMMIT")
 	case o.write && (!hasWholePages || o.match != "" || o.against != "" || o.smoke):
-		return errors.New("--write: needs a whole run, or --only with pages, disk or size, without --match, --against and --smoke")
+		return errors.New("--write: needs a whole run, or --only with pages, disk, servers or size, without --match, --against and --smoke")
 	case o.write && o.noJava && o.only != sizeGroup:
 		return errors.New("--write: the rows of Java need JDK 25 or later")
 	}

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 )
 
@@ -21,7 +22,7 @@ func (r results) writePages(tables []table) (err error) {
 			continue
 		}
 		err = errors.Join(err, writeBetween(t.Page, marker(t.Name), r.markdown(t)))
-		if t.Group == diskGroup || t.Group == sizeGroup { // they can be written alone
+		if slices.Contains(separateGroups, t.Group) {
 			runs["run of "+t.Group] = true
 		} else {
 			runs["run"] = true
