@@ -17,8 +17,9 @@ const (
 	recordBytes = 32 + 24     // that a history counts for a record of sendAndHandle, beside its payload
 )
 
-// timeOf returns the time of the nth record. Each is a millisecond after the one before.
-func timeOf(n int) time.Time { return time.UnixMilli(1_800_000_000_000 + int64(n)) }
+// timeOf returns the time of the nth record. Each is a millisecond after the one before, and all are in the past, because
+// a seek refuses a later time.
+func timeOf(n int) time.Time { return time.UnixMilli(1_700_000_000_000 + int64(n)) }
 
 // history makes a file keep this many handled records, in 64 partitions. Its figures are:
 //
