@@ -55,12 +55,22 @@ cases:
 
   - id: message-max-payload-0-is-the-default
     spec: [MB-01]
-    why: 0 means 1,024 bytes in every language
+    why: 0 means 1 MiB in every language
     new: [3, {max_payload: 0}]
     steps:
       - {call: [create_topic, t], returns: true}
-      - {call: [publish, t, {repeat: x, times: 1025}], raises: invalid_argument}
-      - {call: [publish, t, {repeat: x, times: 1024}], returns: 0}
+      - {call: [publish, t, {repeat: x, times: 1048577}], raises: invalid_argument}
+      - {call: [publish, t, {repeat: x, times: 1048576}], returns: 0}
+
+  - id: message-payload-has-up-to-1-mib-by-default
+    spec: [MB-03]
+    why: the message broker does not have the event broker's limit of 1,024 bytes
+    new: [3]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [publish, t, {repeat: x, times: 1048577}], raises: invalid_argument}
+      - {call: [publish, t, {repeat: x, times: 1048576}], returns: 0}
+      - {call: [poll, t, g], returns: {topic: t, offset: 0, payload: {repeat: x, times: 1048576}, attempt: 1}}
 
   - id: message-max-payload-1-is-one-byte
     spec: [MB-01, MB-03]
@@ -122,14 +132,19 @@ cases:
       - {call: [nack, t, g, 0, 1], returns: true}
       - {call: [dead_letters, t, g], returns: [{topic: t, offset: 0, payload: {hex: ff00}, attempts: 1}]}
 
-  - id: kafka-limits-allow-names-with-dots-for-messages
+  - id: message-has-the-names-of-kafka
     spec: [OP-02]
-    needs: [kafka_limits]
-    why: programs written for Kafka have such names
-    new: [1, {kafka_limits: true}]
+    why: a name may have dots and up to 249 bytes, without any option
+    new: [1]
     steps:
       - {call: [create_topic, orders.created], returns: true}
+      - {call: [create_topic, ...], returns: true}
+      - {call: [create_topic, {repeat: t, times: 249}], returns: true}
+      - {call: [create_topic, .], raises: invalid_argument}
       - {call: [create_topic, ..], raises: invalid_argument}
+      - {call: [create_topic, {repeat: t, times: 250}], raises: invalid_argument}
+      - {call: [poll, orders.created, {repeat: g, times: 250}], raises: invalid_argument}
+      - {call: [poll, {repeat: t, times: 249}, billing.eu], returns: null}
       - {call: [publish, orders.created, a], returns: 0}
       - {call: [poll, orders.created, {repeat: g, times: 249}], returns: {topic: orders.created, offset: 0, payload: a, attempt: 1}}
 

@@ -57,7 +57,7 @@ cases:
       - {call: [create_topic, t], returns: true}
       - {call: [publish, t, x], returns: 0}
       - {call: [publish, u, x], raises: invalid_argument}
-      - {call: [publish, t, {repeat: x, times: 1025}], raises: invalid_argument}
+      - {call: [publish, t, {repeat: x, times: 1048577}], raises: invalid_argument}
 
   - id: message-max-bytes-of-0-is-no-limit
     spec: [OP-03]

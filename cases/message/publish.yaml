@@ -112,7 +112,7 @@ cases:
     steps:
       - {call: [create_topic, t], returns: true}
       - {call: [publish, t, a], returns: 0}
-      - {call: [publish, t, {repeat: x, times: 1025}], raises: invalid_argument}
+      - {call: [publish, t, {repeat: x, times: 1048577}], raises: invalid_argument}
       - {call: [publish, u, x], raises: invalid_argument}
       - {call: [publish, "", x], raises: invalid_argument}
       - {call: [publish, t, b], returns: 1}

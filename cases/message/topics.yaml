@@ -88,7 +88,7 @@ cases:
     why: a call that fails must not create the topic
     new: [3]
     steps:
-      - {call: [publish, t, {repeat: x, times: 1025}], raises: invalid_argument}
+      - {call: [publish, t, {repeat: x, times: 1048577}], raises: invalid_argument}
       - {call: [poll, t, ""], raises: invalid_argument}
       - {call: [ack, t, g, -1, 1], raises: invalid_argument}
       - {call: [nack, t, g, 0, 0], raises: invalid_argument}

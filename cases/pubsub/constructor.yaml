@@ -43,12 +43,24 @@ cases:
 
   - id: pubsub-new-max-payload-0-is-the-default
     spec: [PS-16]
-    why: 0 means 1,024 bytes in every language
+    why: 0 means 1 MiB in every language
     new: [{max_payload: 0}]
     steps:
       - {call: [create_topic, t], returns: true}
-      - {call: [publish, t, {repeat: x, times: 1025}], raises: invalid_argument}
-      - {call: [publish, t, {repeat: x, times: 1024}], returns: 0}
+      - {call: [publish, t, {repeat: x, times: 1048577}], raises: invalid_argument}
+      - {call: [publish, t, {repeat: x, times: 1048576}], returns: 0}
+
+  - id: pubsub-payload-has-up-to-1-mib-by-default
+    spec: [PS-01, PS-16]
+    why: pub-sub does not have the event broker's limit of 1,024 bytes
+    new: []
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [subscribe, t, A, []], returns: null}
+      - {call: [publish, t, {repeat: x, times: 1048577}], raises: invalid_argument}
+      - {call: [publish, t, {repeat: x, times: 1048576}], returns: 0}
+      - {call: [drain], returns: 1}
+      - {call: [calls_of, t, A], returns: [[0, {repeat: x, times: 1048576}, 1]]}
 
   - id: pubsub-new-max-payload-1-is-one-byte
     spec: [PS-16, PS-01]
@@ -165,14 +177,23 @@ cases:
       - {call: [calls_of, t, s], returns: [[0, {hex: ff00}, 1], [1, {hex: "80"}, 1]]}
       - {call: [dead_letters, t, s], returns: [{offset: 0, payload: {hex: ff00}, attempts: 1}]}
 
-  - id: kafka-limits-allow-names-with-dots-for-subscriptions
+  - id: pubsub-has-the-names-of-kafka
     spec: [OP-02]
-    needs: [kafka_limits]
-    why: programs written for Kafka have such names
-    new: [{kafka_limits: true}]
+    why: a name may have dots and up to 249 bytes, without any option
+    new: []
     steps:
       - {call: [create_topic, orders.created], returns: true}
+      - {call: [create_topic, ...], returns: true}
+      - {call: [create_topic, {repeat: t, times: 249}], returns: true}
       - {call: [create_topic, .], raises: invalid_argument}
+      - {call: [create_topic, ..], raises: invalid_argument}
+      - {call: [create_topic, {repeat: t, times: 250}], raises: invalid_argument}
+      - {call: [subscribe, orders.created, {repeat: s, times: 250}, []], raises: invalid_argument}
+      - {call: [subscribe, orders.created, s, [], {group: {repeat: g, times: 250}}], raises: invalid_argument}
+      - {call: [subscribe, {repeat: t, times: 249}, user.mail, [], {group: {repeat: g, times: 249}}], returns: null}
+      - {call: [publish, {repeat: t, times: 249}, b], returns: 0}
+      - {call: [drain], returns: 1}
+      - {call: [calls_of, {repeat: t, times: 249}, user.mail], returns: [[0, b, 1]]}
       - {call: [subscribe, orders.created, {repeat: s, times: 249}, [], {group: billing.eu}], returns: null}
       - {call: [publish, orders.created, a], returns: 0}
       - {call: [drain], returns: 1}

@@ -138,6 +138,7 @@ cases:
     steps:
       - {call: [create_topic, t, {retain: 1}], returns: true}
       - {call: [subscribe, t, A, [{ret: false}]], returns: null}
+      - {call: [subscribe, t, B, [{ret: false}], {policy: keep}], returns: null}
       - {call: [publish, t, a], returns: 0}
       - {call: [publish, t, b], returns: 1}
       - {call: [publish, t, c], returns: 2}

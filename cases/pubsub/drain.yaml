@@ -286,7 +286,7 @@ cases:
     new: []
     steps:
       - {call: [create_topic, t], returns: true}
-      - {call: [subscribe, t, A, [{do: [[publish, t, {repeat: x, times: 1025}], [subscribe, t, A, []], [seek, t, A, 9], [create_topic, ""], [unsubscribe, t, ""], [publish, none, x]]}]], returns: null}
+      - {call: [subscribe, t, A, [{do: [[publish, t, {repeat: x, times: 1048577}], [subscribe, t, A, []], [seek, t, A, 9], [create_topic, ""], [unsubscribe, t, ""], [publish, none, x]]}]], returns: null}
       - {call: [publish, t, m], returns: 0}
       - {call: [drain], returns: 1}
       - {call: [offset, t, A], returns: 1}

@@ -75,7 +75,7 @@ cases:
     new: []
     steps:
       - {call: [create_topic, t, {retain: 1}], returns: true}
-      - {call: [subscribe, t, A, []], returns: null}
+      - {call: [subscribe, t, A, [], {policy: drop}], returns: null}
       - {for: i, from: 0, to: 2, each: [{call: [publish, t, m], returns: $(i)}]}
       - {call: [drain], returns: 1}
       - {for: i, from: 3, to: 4, each: [{call: [publish, t, m], returns: $(i)}]}
@@ -98,3 +98,15 @@ cases:
       - {for: i, from: 0, to: 2, each: [{call: [publish, t, m], returns: $(i)}]}
       - {call: [drain], returns: 0}
       - {call: [log, 1], returns: ["unhandled records were given up: 3 by=disconnect topic=t group=g"]}
+
+  - id: pubsub-given-up-by-a-group-without-members
+    spec: [EX-60, PS-14]
+    why: a member with keep makes the group skip when it subscribes
+    new: []
+    steps:
+      - {call: [create_topic, t, {retain: 1}], returns: true}
+      - {call: [subscribe, t, A, [], {group: g}], returns: null}
+      - {call: [unsubscribe, t, A], returns: true}
+      - {for: i, from: 0, to: 2, each: [{call: [publish, t, m$(i)], returns: $(i)}]}
+      - {call: [subscribe, t, B, [], {group: g}], returns: null}
+      - {call: [log, 1], returns: ["unhandled records were given up: 2 by=drop topic=t group=g"]}

@@ -335,7 +335,7 @@ cases:
     new: []
     steps:
       - {call: [create_topic, t, {retain: 1}], returns: true}
-      - {call: [subscribe, t, A, [], {group: g}], returns: null}
+      - {call: [subscribe, t, A, [], {group: g, policy: drop}], returns: null}
       - {call: [subscribe, t, B, [], {group: g, policy: disconnect}], raises: invalid_argument}
       - {call: [offset, t, B], returns: -1}
       - {call: [subscribe, t, B, [], {group: g, policy: drop}], returns: null}

@@ -92,7 +92,7 @@ cases:
       - {call: [create_topic, t], returns: true}
       - {call: [subscribe, t, A, []], returns: null}
       - {call: [publish, t, a], returns: 0}
-      - {call: [publish, t, {repeat: x, times: 1025}], raises: invalid_argument}
+      - {call: [publish, t, {repeat: x, times: 1048577}], raises: invalid_argument}
       - {call: [publish, t, b], returns: 1}
       - {call: [drain], returns: 2}
       - {call: [calls_of, t, A], returns: [[0, a, 1], [1, b, 1]]}
@@ -116,8 +116,8 @@ cases:
     why: the payload is validated before the topic is looked up
     new: []
     steps:
-      - {call: [publish, t, {repeat: x, times: 1025}], raises: invalid_argument}
-      - {call: [publish, t, {repeat: x, times: 1024}], returns: -1}
+      - {call: [publish, t, {repeat: x, times: 1048577}], raises: invalid_argument}
+      - {call: [publish, t, {repeat: x, times: 1048576}], returns: -1}
 
   - id: pubsub-handler-gets-the-payload-unchanged
     spec: [PS-01, PS-03, PS-21]

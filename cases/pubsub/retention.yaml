@@ -7,7 +7,7 @@ cases:
     new: []
     steps:
       - {call: [create_topic, t, {retain: 2}], returns: true}
-      - {call: [subscribe, t, A, []], returns: null}
+      - {call: [subscribe, t, A, [], {policy: drop}], returns: null}
       - {call: [publish, t, a], returns: 0}
       - {call: [publish, t, b], returns: 1}
       - {call: [publish, t, c], returns: 2}
@@ -22,7 +22,7 @@ cases:
     new: []
     steps:
       - {call: [create_topic, t, {retain: 3}], returns: true}
-      - {call: [subscribe, t, A, []], returns: null}
+      - {call: [subscribe, t, A, [], {policy: drop}], returns: null}
       - {call: [publish, t, a], returns: 0}
       - {call: [publish, t, b], returns: 1}
       - {call: [publish, t, c], returns: 2}
@@ -35,7 +35,7 @@ cases:
     new: []
     steps:
       - {call: [create_topic, t, {retain: 0}], returns: true}
-      - {call: [subscribe, t, A, []], returns: null}
+      - {call: [subscribe, t, A, [], {policy: drop}], returns: null}
       - {call: [publish, t, a], returns: 0}
       - {call: [publish, t, b], returns: 1}
       - {call: [drain], returns: 2}
@@ -46,7 +46,7 @@ cases:
     new: []
     steps:
       - {call: [create_topic, t, {retain: 1}], returns: true}
-      - {call: [subscribe, t, A, []], returns: null}
+      - {call: [subscribe, t, A, [], {policy: drop}], returns: null}
       - {call: [publish, t, a], returns: 0}
       - {call: [drain], returns: 1}
       - {call: [publish, t, b], returns: 1}
@@ -92,8 +92,8 @@ cases:
     steps:
       - {call: [create_topic, t, {retain: 1}], returns: true}
       - {call: [create_topic, u], returns: true}
-      - {call: [subscribe, t, A, []], returns: null}
-      - {call: [subscribe, u, A, []], returns: null}
+      - {call: [subscribe, t, A, [], {policy: drop}], returns: null}
+      - {call: [subscribe, u, A, [], {policy: drop}], returns: null}
       - {call: [publish, t, a], returns: 0}
       - {call: [publish, t, b], returns: 1}
       - {call: [publish, u, a], returns: 0}
@@ -108,7 +108,7 @@ cases:
     new: []
     steps:
       - {call: [create_topic, t, {retain: 1}], returns: true}
-      - {call: [subscribe, t, A, []], returns: null}
+      - {call: [subscribe, t, A, [], {policy: drop}], returns: null}
       - {call: [publish, t, a], returns: 0}
       - {call: [publish, t, b], returns: 1}
       - {call: [publish, t, c], returns: 2}
@@ -122,7 +122,7 @@ cases:
     new: []
     steps:
       - {call: [create_topic, t, {retain: 2}], returns: true}
-      - {call: [subscribe, t, A, []], returns: null}
+      - {call: [subscribe, t, A, [], {policy: drop}], returns: null}
       - {call: [publish, t, a], returns: 0}
       - {call: [publish, t, b], returns: 1}
       - {call: [publish, t, c], returns: 2}
@@ -164,27 +164,13 @@ cases:
       - {call: [calls_of, t, A], returns: [[1, b, 1], [2, c, 1]]}
       - {call: [offset, t, A], returns: 3}
 
-  - id: pubsub-drop-by-name-is-the-default
-    spec: [PS-13]
-    why: the default policy can also be named
-    new: []
-    steps:
-      - {call: [create_topic, t, {retain: 1}], returns: true}
-      - {call: [subscribe, t, A, [], {policy: drop}], returns: null}
-      - {call: [subscribe, t, B, []], returns: null}
-      - {call: [publish, t, a], returns: 0}
-      - {call: [publish, t, b], returns: 1}
-      - {call: [drain], returns: 2}
-      - {call: [calls_of, t, A], returns: [[1, b, 1]]}
-      - {call: [calls_of, t, B], returns: [[1, b, 1]]}
-
   - id: pubsub-drop-in-the-middle-of-a-turn
     spec: [PS-13, PS-05]
     why: a handler can publish so many messages that its subscription loses some
     new: []
     steps:
       - {call: [create_topic, t, {retain: 1}], returns: true}
-      - {call: [subscribe, t, A, [{match: a, do: [[publish, t, b], [publish, t, c], [publish, t, d]]}]], returns: null}
+      - {call: [subscribe, t, A, [{match: a, do: [[publish, t, b], [publish, t, c], [publish, t, d]]}], {policy: drop}], returns: null}
       - {call: [publish, t, a], returns: 0}
       - {call: [drain], returns: 2}
       - {call: [calls_of, t, A], returns: [[0, a, 1], [3, d, 1]]}
@@ -196,7 +182,7 @@ cases:
     new: []
     steps:
       - {call: [create_topic, t, {retain: 1}], returns: true}
-      - {call: [subscribe, t, A, [{match: a, do: [[publish, t, b]]}]], returns: null}
+      - {call: [subscribe, t, A, [{match: a, do: [[publish, t, b]]}], {policy: drop}], returns: null}
       - {call: [publish, t, a], returns: 0}
       - {call: [drain], returns: 2}
       - {call: [calls_of, t, A], returns: [[0, a, 1], [1, b, 1]]}
@@ -208,7 +194,7 @@ cases:
     new: [{max_attempts: 2}]
     steps:
       - {call: [create_topic, t, {retain: 1}], returns: true}
-      - {call: [subscribe, t, A, [{ret: false}]], returns: null}
+      - {call: [subscribe, t, A, [{ret: false}], {policy: drop}], returns: null}
       - {call: [publish, t, a], returns: 0}
       - {call: [drain], returns: 0}
       - {call: [publish, t, b], returns: 1}
@@ -225,7 +211,7 @@ cases:
     new: []
     steps:
       - {call: [create_topic, t, {retain: 1}], returns: true}
-      - {call: [subscribe, t, A, [{match: a, do: [[publish, t, b]], ret: false}]], returns: null}
+      - {call: [subscribe, t, A, [{match: a, do: [[publish, t, b]], ret: false}], {policy: drop}], returns: null}
       - {call: [publish, t, a], returns: 0}
       - {call: [drain], returns: 0}
       - {call: [offset, t, A], returns: 0}
@@ -239,7 +225,7 @@ cases:
     new: [{max_attempts: 1}]
     steps:
       - {call: [create_topic, t, {retain: 1}], returns: true}
-      - {call: [subscribe, t, A, [{match: a, ret: false}]], returns: null}
+      - {call: [subscribe, t, A, [{match: a, ret: false}], {policy: drop}], returns: null}
       - {call: [publish, t, a], returns: 0}
       - {call: [drain], returns: 0}
       - {call: [publish, t, b], returns: 1}
@@ -254,7 +240,7 @@ cases:
     new: [{max_attempts: 1}]
     steps:
       - {call: [create_topic, t, {retain: 1}], returns: true}
-      - {call: [subscribe, t, A, [{match: a, do: [[publish, t, b]], ret: throw}]], returns: null}
+      - {call: [subscribe, t, A, [{match: a, do: [[publish, t, b]], ret: throw}], {policy: drop}], returns: null}
       - {call: [publish, t, a], returns: 0}
       - {call: [drain], returns: 1}
       - {call: [dead_letters, t, A], returns: [{offset: 0, payload: a, attempts: 1}]}
@@ -301,7 +287,7 @@ cases:
       - {call: [publish, t, a], returns: 0}
       - {call: [publish, t, b], returns: 1}
       - {call: [drain], returns: 0}
-      - {call: [subscribe, t, A, []], returns: null}
+      - {call: [subscribe, t, A, [], {policy: drop}], returns: null}
       - {call: [offset, t, A], returns: 2}
       - {call: [publish, t, c], returns: 2}
       - {call: [drain], returns: 1}
@@ -313,10 +299,10 @@ cases:
     new: []
     steps:
       - {call: [create_topic, t, {retain: 1}], returns: true}
-      - {call: [subscribe, t, A, []], returns: null}
+      - {call: [subscribe, t, A, [], {policy: drop}], returns: null}
       - {call: [subscribe, t, B, [], {policy: disconnect}], returns: null}
       - {call: [subscribe, t, C, [], {policy: disconnect}], returns: null}
-      - {call: [subscribe, t, D, []], returns: null}
+      - {call: [subscribe, t, D, [], {policy: drop}], returns: null}
       - {call: [publish, t, a], returns: 0}
       - {call: [publish, t, b], returns: 1}
       - {call: [drain], returns: 2}
@@ -399,7 +385,7 @@ cases:
     new: []
     steps:
       - {call: [create_topic, t, {retain: 2}], returns: true}
-      - {call: [subscribe, t, A, [], {filter: {pass: [a, d]}}], returns: null}
+      - {call: [subscribe, t, A, [], {filter: {pass: [a, d]}, policy: drop}], returns: null}
       - {call: [publish, t, a], returns: 0}
       - {call: [publish, t, b], returns: 1}
       - {call: [publish, t, c], returns: 2}
@@ -414,8 +400,8 @@ cases:
     new: []
     steps:
       - {call: [create_topic, t, {retain: 2}], returns: true}
-      - {call: [subscribe, t, A, [], {group: g}], returns: null}
-      - {call: [subscribe, t, B, [], {group: g}], returns: null}
+      - {call: [subscribe, t, A, [], {group: g, policy: drop}], returns: null}
+      - {call: [subscribe, t, B, [], {group: g, policy: drop}], returns: null}
       - {call: [publish, t, a], returns: 0}
       - {call: [publish, t, b], returns: 1}
       - {call: [publish, t, c], returns: 2}
@@ -430,11 +416,11 @@ cases:
     new: []
     steps:
       - {call: [create_topic, t, {retain: 1}], returns: true}
-      - {call: [subscribe, t, A, [], {group: g}], returns: null}
+      - {call: [subscribe, t, A, [], {group: g, policy: drop}], returns: null}
       - {call: [unsubscribe, t, A], returns: true}
       - {call: [publish, t, a], returns: 0}
       - {call: [publish, t, b], returns: 1}
-      - {call: [subscribe, t, B, [], {group: g}], returns: null}
+      - {call: [subscribe, t, B, [], {group: g, policy: drop}], returns: null}
       - {call: [offset, t, B], returns: 0}
       - {call: [drain], returns: 1}
       - {call: [calls_of, t, B], returns: [[1, b, 1]]}
@@ -447,14 +433,14 @@ cases:
       - {call: [create_topic, t, {retain: 1}], returns: true}
       - {call: [subscribe, t, A, [], {group: g, policy: disconnect}], returns: null}
       - {call: [subscribe, t, B, [], {group: g, policy: disconnect}], returns: null}
-      - {call: [subscribe, t, C, []], returns: null}
+      - {call: [subscribe, t, C, [], {policy: drop}], returns: null}
       - {call: [publish, t, a], returns: 0}
       - {call: [publish, t, b], returns: 1}
       - {call: [drain], returns: 1}
       - {call: [offset, t, A], returns: -1}
       - {call: [offset, t, B], returns: -1}
       - {call: [offset, t, C], returns: 2}
-      - {call: [subscribe, t, A, [], {group: g}], returns: null}
+      - {call: [subscribe, t, A, [], {group: g, policy: drop}], returns: null}
       - {call: [offset, t, A], returns: 2}
       - {call: [publish, t, c], returns: 2}
       - {call: [drain], returns: 2}
@@ -481,9 +467,9 @@ cases:
     new: []
     steps:
       - {call: [create_topic, t, {retain: 1}], returns: true}
-      - {call: [subscribe, t, A, [{match: b, do: [[drain]]}]], returns: null}
+      - {call: [subscribe, t, A, [{match: b, do: [[drain]]}], {policy: drop}], returns: null}
       - {call: [subscribe, t, B, [], {policy: disconnect}], returns: null}
-      - {call: [subscribe, t, C, [{match: b, times: 1, ret: false}]], returns: null}
+      - {call: [subscribe, t, C, [{match: b, times: 1, ret: false}], {policy: drop}], returns: null}
       - {call: [publish, t, a], returns: 0}
       - {call: [publish, t, b], returns: 1}
       - {call: [drain], returns: 2}
@@ -496,7 +482,7 @@ cases:
     new: []
     steps:
       - {call: [create_topic, t, {retain: 1}], returns: true}
-      - {call: [subscribe, t, A, [{match: a, do: [[publish, t, b], [seek, t, A, 0]]}]], returns: null}
+      - {call: [subscribe, t, A, [{match: a, do: [[publish, t, b], [seek, t, A, 0]]}], {policy: drop}], returns: null}
       - {call: [publish, t, a], returns: 0}
       - {call: [drain], returns: 2}
       - {call: [calls_of, t, A], returns: [[0, a, 1], [1, b, 1]]}

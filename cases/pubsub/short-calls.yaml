@@ -10,11 +10,11 @@ cases:
     steps:
       - {call: [create_topic, awaited, {retain: 2}], returns: true}
       - {call: [create_topic, awaited], returns: false}
-      - {call: [subscribe, awaited, A, [{match: '{"n":1}', times: 1, ret: false}], {filter: {pass: ['{"n":1}', "é"]}}], returns: null}
+      - {call: [subscribe, awaited, A, [{match: '{"n":1}', times: 1, ret: false}], {filter: {pass: ['{"n":1}', "é"]}, policy: drop}], returns: null}
       - {call: [publish, awaited, '{"n":1}'], returns: 0}
       - {call: [publish, awaited, "é"], returns: 1}
       - {call: [publish, absent, a], returns: -1}
-      - {call: [publish, awaited, {repeat: x, times: 1025}], raises: invalid_argument}
+      - {call: [publish, awaited, {repeat: x, times: 1048577}], raises: invalid_argument}
       - {call: [wait_idle], raises: timed_out}
       - {call: [drain], returns: 1}
       - {call: [wait_idle], returns: null}
@@ -22,6 +22,7 @@ cases:
       - {call: [dead_letters, awaited, A], returns: [{offset: 0, payload: '{"n":1}', attempts: 1}]}
       - {call: [redeliver, awaited, A], returns: 1}
       - {call: [drain], returns: 1}
+      - {call: [discard, awaited, A], returns: 0}
       - {call: [publish, awaited, c], returns: 2}
       - {call: [seek, awaited, A, 0], raises: invalid_argument}
       - {call: [seek, awaited, A, 1], returns: true}

@@ -105,7 +105,7 @@ cases:
     new: []
     steps:
       - {call: [create_topic, t, {retain: 2}], returns: true}
-      - {call: [subscribe, t, A, []], returns: null}
+      - {call: [subscribe, t, A, [], {policy: drop}], returns: null}
       - {call: [publish, t, a], returns: 0}
       - {call: [publish, t, b], returns: 1}
       - {call: [publish, t, c], returns: 2}
@@ -130,7 +130,7 @@ cases:
     new: []
     steps:
       - {call: [create_topic, t, {retain: 2}], returns: true}
-      - {call: [subscribe, t, A, []], returns: null}
+      - {call: [subscribe, t, A, [], {policy: drop}], returns: null}
       - {call: [publish, t, a], returns: 0}
       - {call: [publish, t, b], returns: 1}
       - {call: [publish, t, c], returns: 2}
@@ -146,7 +146,7 @@ cases:
     new: []
     steps:
       - {call: [create_topic, t, {retain: 1}], returns: true}
-      - {call: [subscribe, t, A, [{match: a, ret: false}]], returns: null}
+      - {call: [subscribe, t, A, [{match: a, ret: false}], {policy: drop}], returns: null}
       - {call: [publish, t, a], returns: 0}
       - {call: [drain], returns: 0}
       - {call: [publish, t, b], returns: 1}
@@ -161,13 +161,13 @@ cases:
     new: []
     steps:
       - {call: [create_topic, t, {retain: 1}], returns: true}
-      - {call: [subscribe, t, A, []], returns: null}
+      - {call: [subscribe, t, A, [], {policy: drop}], returns: null}
       - {call: [publish, t, a], returns: 0}
       - {call: [publish, t, b], returns: 1}
       - {call: [drain], returns: 1}
       - {call: [unsubscribe, t, A], returns: true}
       - {call: [status, t, A], returns: {subscribed: false, offset: -1, attempts: 0, lost: 0, disconnected: false}}
-      - {call: [subscribe, t, A, []], returns: null}
+      - {call: [subscribe, t, A, [], {policy: drop}], returns: null}
       - {call: [status, t, A], returns: {subscribed: true, offset: 2, attempts: 0, lost: 0, disconnected: false}}
 
   - id: status-of-an-unsubscribed-name-is-not-disconnected
@@ -212,7 +212,7 @@ cases:
       - {call: [publish, t, a], returns: 0}
       - {call: [publish, t, b], returns: 1}
       - {call: [drain], returns: 0}
-      - {call: [subscribe, t, A, []], returns: null}
+      - {call: [subscribe, t, A, [], {policy: drop}], returns: null}
       - {call: [status, t, A], returns: {subscribed: true, offset: 2, attempts: 0, lost: 0, disconnected: false}}
       - {call: [unsubscribe, t, A], returns: true}
       - {call: [status, t, A], returns: {subscribed: false, offset: -1, attempts: 0, lost: 0, disconnected: false}}
@@ -255,8 +255,8 @@ cases:
     new: []
     steps:
       - {call: [create_topic, t, {retain: 2}], returns: true}
-      - {call: [subscribe, t, A, [{match: c, ret: false}], {group: g}], returns: null}
-      - {call: [subscribe, t, B, [{match: c, ret: false}], {group: g}], returns: null}
+      - {call: [subscribe, t, A, [{match: c, ret: false}], {group: g, policy: drop}], returns: null}
+      - {call: [subscribe, t, B, [{match: c, ret: false}], {group: g, policy: drop}], returns: null}
       - {call: [publish, t, a], returns: 0}
       - {call: [publish, t, b], returns: 1}
       - {call: [publish, t, c], returns: 2}
@@ -291,12 +291,12 @@ cases:
     new: []
     steps:
       - {call: [create_topic, t, {retain: 1}], returns: true}
-      - {call: [subscribe, t, A, [{ret: false}], {group: g}], returns: null}
+      - {call: [subscribe, t, A, [{ret: false}], {group: g, policy: drop}], returns: null}
       - {call: [publish, t, a], returns: 0}
       - {call: [publish, t, b], returns: 1}
       - {call: [drain], returns: 0}
       - {call: [unsubscribe, t, A], returns: true}
-      - {call: [subscribe, t, B, [], {group: g}], returns: null}
+      - {call: [subscribe, t, B, [], {group: g, policy: drop}], returns: null}
       - {call: [status, t, B], returns: {subscribed: true, offset: 1, attempts: 1, lost: 1, disconnected: false}}
 
   - id: status-does-not-tell-the-tries-of-dead-letters
@@ -314,3 +314,17 @@ cases:
       - {call: [publish, t, b], returns: 1}
       - {call: [drain], returns: 0}
       - {call: [status, t, A], returns: {subscribed: true, offset: 1, attempts: 0, lost: 0, disconnected: false}}
+
+  - id: pubsub-status-has-the-last-1000-reasons
+    spec: [PS-17]
+    why: a topic forgets the oldest reason, because a program need never use that name again
+    new: []
+    steps:
+      - {call: [create_topic, t, {retain: 1}], returns: true}
+      - {for: i, from: 0, to: 1000, each: [{call: [subscribe, t, A$(i), [], {policy: disconnect}], returns: null}]}
+      - {call: [publish, t, a], returns: 0}
+      - {call: [publish, t, b], returns: 1}
+      - {call: [drain], returns: 0}
+      - {call: [status, t, A0], returns: {subscribed: false, offset: -1, attempts: 0, lost: 0, disconnected: false}}
+      - {call: [status, t, A1], returns: {subscribed: false, offset: -1, attempts: 0, lost: 0, disconnected: true}}
+      - {call: [status, t, A1000], returns: {subscribed: false, offset: -1, attempts: 0, lost: 0, disconnected: true}}

@@ -140,7 +140,7 @@ cases:
     new: []
     steps:
       - {call: [create_topic, t], returns: true}
-      - {call: [subscribe, t, A, [], {policy: keep}], raises: invalid_argument}
+      - {call: [subscribe, t, A, [], {policy: wait}], raises: invalid_argument}
       - {call: [subscribe, t, A, [], {policy: Drop}], raises: invalid_argument}
       - {call: [subscribe, t, A, [], {policy: ""}], raises: invalid_argument}
       - {call: [offset, t, A], returns: -1}
@@ -212,12 +212,12 @@ cases:
     new: [{max_attempts: 2}]
     steps:
       - {call: [create_topic, t], returns: true}
-      - {call: [subscribe, t, A, [{ret: false}]], returns: null}
+      - {call: [subscribe, t, A, [{ret: false}], {policy: drop}], returns: null}
       - {call: [publish, t, a], returns: 0}
       - {call: [publish, t, b], returns: 1}
       - {call: [drain], returns: 0}
       - {call: [drain], returns: 0}
-      - {call: [publish, t, {repeat: x, times: 1025}], raises: invalid_argument}
+      - {call: [publish, t, {repeat: x, times: 1048577}], raises: invalid_argument}
       - {call: [subscribe, t, A, []], raises: invalid_argument}
       - {call: [unsubscribe, t, "A "], raises: invalid_argument}
       - {call: [seek, t, A, 3], raises: invalid_argument}

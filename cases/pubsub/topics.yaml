@@ -52,7 +52,7 @@ cases:
       - {call: [publish, t, b], returns: 1}
       - {call: [create_topic, t, {retain: 1}], returns: false}
       - {call: [publish, t, c], returns: 2}
-      - {call: [subscribe, t, A, []], returns: null}
+      - {call: [subscribe, t, A, [], {policy: drop}], returns: null}
       - {call: [seek, t, A, 0], returns: true}
       - {call: [drain], returns: 3}
       - {call: [calls_of, t, A], returns: [[0, a, 1], [1, b, 1], [2, c, 1]]}
@@ -66,7 +66,7 @@ cases:
       - {call: [create_topic, t], returns: false}
       - {call: [publish, t, a], returns: 0}
       - {call: [publish, t, b], returns: 1}
-      - {call: [subscribe, t, A, []], returns: null}
+      - {call: [subscribe, t, A, [], {policy: drop}], returns: null}
       - {call: [seek, t, A, 0], raises: invalid_argument}
       - {call: [seek, t, A, 1], returns: true}
 

@@ -88,6 +88,7 @@ cases:
       - {call: [offset, t, s], raises: closed}
       - {call: [dead_letters, t, s], raises: closed}
       - {call: [redeliver, t, s], raises: closed}
+      - {call: [discard, t, s], raises: closed}
       - {call: [status, t, s], raises: closed}
       - {call: [close], returns: null}
 

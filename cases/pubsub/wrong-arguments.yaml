@@ -26,6 +26,17 @@ cases:
       - {call: [calls_of, t, a], returns: [[0, x, 1], [1, "y", 1], [0, x, 1], [1, "y", 1]]}
       - {call: [unsubscribe, t, a], returns: true}
 
+  - id: pubsub-discard-wrong-arguments
+    spec: [PS-16]
+    why: discard accepts good arguments
+    new: [{max_attempts: 1}]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [subscribe, t, a, [{ret: false}]], returns: null}
+      - {call: [publish, t, x], returns: 0}
+      - {call: [drain], returns: 0}
+      - {call: [discard, t, a], returns: 1}
+
   - id: pubsub-pool-wrong-arguments
     spec: [PS-16]
     why: only a pool accepts a number of workers

@@ -43,6 +43,7 @@ final class Features {
             "cancel_keeping_id",
             "end_delay",
             "redeliver",
+            "discard",
             "status",
             "binary",
             "kafka_limits",

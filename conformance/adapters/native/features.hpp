@@ -44,6 +44,7 @@ inline const char *const features[] = {
     "cancel_keeping_id",
     "end_delay",
     "redeliver",
+    "discard",
     "status",
     "binary",
     "kafka_limits",

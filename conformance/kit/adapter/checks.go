@@ -175,7 +175,7 @@ var checks = []check{
 	{
 		about: "options reach the broker", calls: map[string]string{
 			"pubsub": `[[{"max_attempts":1}], ["create_topic","t",{"retain":2}],
-				["subscribe","t","a",[],{"filter":{"pass":["x"],"throw":["z"]}}], ["subscribe","t","b",[],{"policy":"no such policy"}],
+				["subscribe","t","a",[],{"policy":"drop","filter":{"pass":["x"],"throw":["z"]}}], ["subscribe","t","b",[],{"policy":"no such policy"}],
 				["publish","t","y"], ["publish","t","x"], ["publish","t","z"], ["seek","t","a",0], ["drain"], ["calls_of","t","a"], ["dead_letters","t","a"]]`,
 		},
 		fix: "pass on the map after the arguments of new, create_topic and subscribe; " +

@@ -68,10 +68,10 @@ func TestLoad_OnlyACaseWithServicesMayNameTheirLog(t *testing.T) {
 
 func TestLoad_WrongArgumentsNeedTheFeaturesOfOptions(t *testing.T) {
 	cases, err := corpus.Load(files("a.yaml", `{system: pubsub, cases: [{id: wrong-arguments, spec: [PS-16], why: b,
-		new: [{kafka_limits: true}], steps: [{call: [create_topic, t], returns: true}]}]}`))
+		new: [{binary: true}], steps: [{call: [create_topic, t], returns: true}]}]}`))
 	require.NoError(t, err)
 	require.Greater(t, len(cases), 1)
 	for _, c := range cases {
-		assert.Contains(t, c.Needs, surface.KafkaLimits, c.ID)
+		assert.Contains(t, c.Needs, surface.Binary, c.ID)
 	}
 }

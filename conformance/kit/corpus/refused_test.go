@@ -195,8 +195,8 @@ func TestReadFile_RefusesStepsThatTheSchemaAccepts(t *testing.T) {
 		{"message", `{call: [dead_letters, t, g], returns: null}`, `list expected, not null`},
 		{"message", `{call: [ack, t, g, 0, 1], returns: null}`, `true or false expected, not null`},
 		{"pubsub", `{call: [subscribe, t, a, []], returns: false}`, `null expected, not false`},
-		{"pubsub", `{call: [subscribe, t, a, [], {policy: drip}], returns: null}`, `policy: there is no drip, but drop, disconnect, block`},
-		{"pubsub", `{call: [subscribe, t, a, [{do: [[subscribe, t, b, [], {policy: drip}]]}]], raises: invalid_argument}`, `policy: there is no drip, but drop, disconnect, block`},
+		{"pubsub", `{call: [subscribe, t, a, [], {policy: drip}], returns: null}`, `policy: there is no drip, but keep, drop, disconnect, block`},
+		{"pubsub", `{call: [subscribe, t, a, [{do: [[subscribe, t, b, [], {policy: drip}]]}]], raises: invalid_argument}`, `policy: there is no drip, but keep, drop, disconnect, block`},
 		{"pubsub", `{call: [subscribe, t, a, [{times: 1.0}]], returns: null}`, `integer expected, not 1.0`},
 
 		{"assign", `{call: [encode_assignment, {version: 0, partitions: [], user_data: }], raises: invalid_argument}`, `bytes expected, {hex: …}, not a blank`},

@@ -92,7 +92,7 @@ func (c *Case) wrongConstructors(system surface.System) (cases []Case) {
 		wrong.Steps = nil
 		wrong.New = call.args[:len(c.New)]
 		if c.Options != nil {
-			wrong.Options = withoutDefaultLimit(call.args[len(c.New)].(map[string]any))
+			wrong.Options = c.withoutIdleLimit(call.args[len(c.New)].(map[string]any), call)
 		}
 		if _, err := model.New(c.System, wrong.New, wrong.Options); err != nil {
 			wrong.NewRaises = KindOf(err)
@@ -110,7 +110,7 @@ func (c Case) repeat(op surface.Operation, wrong wrongCall) Case {
 		c.Spec = append(slices.Clone(c.Spec), op.Clause)
 	}
 	c.Needs, c.Copy = nil, true
-	c.Options = withoutDefaultLimit(c.Options)
+	c.Options = c.withoutIdleLimit(c.Options, wrong)
 	if wrong.feature != "" {
 		suffix, _, _ := strings.Cut(wrong.feature, "_")
 		c.ID += "-" + suffix
@@ -126,9 +126,11 @@ func (c Case) repeat(op surface.Operation, wrong wrongCall) Case {
 	return c
 }
 
-// withoutDefaultLimit leaves out a max_payload that has no effect, so that a broker without this option can run the case.
-func withoutDefaultLimit(options map[string]any) map[string]any {
-	if len(options) == 1 && options["max_payload"] == int64(model.DefaultMaxPayload) {
+// withoutIdleLimit leaves out a max_payload that has no effect, so that a broker without this option can run the case.
+// A wrong payload exceeds only the event broker's default, so the other systems need the option for that call.
+func (c *Case) withoutIdleLimit(options map[string]any, wrong wrongCall) map[string]any {
+	isNeeded := c.System != "event" && wrong.param == "payload"
+	if !isNeeded && len(options) == 1 && options["max_payload"] == int64(model.DefaultEventPayload) {
 		return nil
 	}
 	return options

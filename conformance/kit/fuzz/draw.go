@@ -164,7 +164,7 @@ func (d drawer) drawLimits(args arguments) {
 	case d.oneIn(4):
 		args["max_payload"] = pick[int64](d, 1, 2, 8, 1024)
 	}
-	for _, flag := range []string{surface.Binary, surface.KafkaLimits} {
+	for _, flag := range []string{surface.Binary, surface.KafkaLimits} { // [optionsOf] leaves out what a system lacks
 		if d.oneIn(4) {
 			args[flag] = true
 		}
@@ -178,10 +178,21 @@ func (d drawer) drawMaxBytes(args arguments) {
 	}
 }
 
-// name chooses one of the names, or sometimes a name that needs the option kafka_limits.
+// kafkaNames are valid in the message broker and in pub-sub, but in the event broker only with kafka_limits.
+var kafkaNames = []string{"a.b", "...", strings.Repeat("x", 249)}
+
+// name chooses one of the names for the event broker, or sometimes a name that needs the option kafka_limits.
 func (d drawer) name(limits model.Limits, names []string) string {
 	if limits.KafkaLimits && d.oneIn(3) {
-		return pick(d, "a.b", "...", strings.Repeat("x", 249))
+		return pick(d, kafkaNames...)
+	}
+	return pick(d, names...)
+}
+
+// anyName chooses one of the names for the message broker or pub-sub, or rarely one of Kafka's names.
+func (d drawer) anyName(names []string) string {
+	if d.oneIn(12) {
+		return pick(d, kafkaNames...)
 	}
 	return pick(d, names...)
 }

@@ -38,7 +38,7 @@ func knownOfMessage(m *model.Message, args arguments) known {
 // drawMessage chooses a message in flight for ack and nack, if there is one.
 func drawMessage(d drawer, m *model.Message, op string) arguments {
 	args := arguments{
-		"topic": d.name(m.Limits, topicNames), "group": d.name(m.Limits, groupNames), "payload": d.payload(m.Limits),
+		"topic": d.anyName(topicNames), "group": d.anyName(groupNames), "payload": d.payload(m.Limits),
 		"offset": int64(0), "attempt": int64(1),
 	}
 	topics := slices.Sorted(maps.Keys(m.Topics))

@@ -67,7 +67,7 @@ func knownOfPubSub(p *model.PubSub, args arguments) known {
 // drawPubSub draws the arguments of a call. depth counts the handlers around it.
 func drawPubSub(d drawer, p *model.PubSub, op string, depth int) arguments {
 	args := arguments{
-		"topic": d.name(p.Limits, topicNames), "name": d.name(p.Limits, memberNames),
+		"topic": d.anyName(topicNames), "name": d.anyName(memberNames),
 		"payload": d.payload(p.Limits), "offset": int64(0),
 	}
 	if op == "create_topic" {
@@ -99,13 +99,13 @@ func (d drawer) toSubscription(args arguments, p *model.PubSub, t *model.PubSubT
 		return
 	}
 	if len(t.Subscriptions) == 0 || d.oneIn(6) { // a subscription that has ended
-		args["name"] = pick(d, append(slices.Sorted(maps.Keys(t.Disconnected)), args["name"].(string))...)
+		args["name"] = pick(d, append(slices.Clone(t.Disconnected), args["name"].(string))...)
 		return
 	}
 	s := pick(d, t.Subscriptions...)
 	args["name"] = s.Name
-	earliest := p.Rules.Earliest(t)
-	args["offset"] = earliest + d.Int64N(t.End()-earliest+1)
+	kept := p.Rules.SeekTo(p, t, s.Cursor)
+	args["offset"] = kept.Min + d.Int64N(kept.Max-kept.Min+1)
 }
 
 func (d drawer) unusedName(args arguments, t *model.PubSubTopic) {
@@ -120,16 +120,18 @@ func (d drawer) unusedName(args arguments, t *model.PubSubTopic) {
 // subscribeOptions draws valid combinations: a group has no filter, and its members
 // have the same policy.
 func (d drawer) subscribeOptions(args arguments, p *model.PubSub) {
-	if d.oneIn(4) {
-		args["policy"] = pick(d, "drop", model.Disconnect, model.Disconnect)
+	if d.oneIn(2) {
+		args["policy"] = pick(d, model.Keep, model.Drop, model.Drop, model.Disconnect, model.Disconnect)
 	}
 	groups := knownOfPubSub(p, args).names["group"]
 	switch d.IntN(6) {
 	case 0, 1:
-		args["group"] = d.name(p.Limits, groupNames)
+		args["group"] = d.anyName(groupNames)
 		if len(groups) > 0 && d.oneIn(2) {
 			args["group"] = pick(d, groups...)
-			args["policy"] = p.Topic(args["topic"].(string)).Groups[args["group"].(string)].Policy
+			if group := p.Topic(args["topic"].(string)).Groups[args["group"].(string)]; len(group.Members) > 0 {
+				args["policy"] = group.Policy
+			}
 		}
 	case 2:
 		args["filter"] = d.drawFilter()
@@ -182,7 +184,7 @@ func (d drawer) drawRule(p *model.PubSub, own arguments, depth int) map[string]a
 func (d drawer) drawInner(p *model.PubSub, own arguments, depth int) []any {
 	calls := []any{}
 	for range 1 + d.IntN(3) {
-		op := pick(d, "publish", "unsubscribe", "subscribe", "drain", "seek", "redeliver", "create_topic", "offset")
+		op := pick(d, "publish", "unsubscribe", "subscribe", "drain", "seek", "redeliver", "discard", "create_topic", "offset")
 		args := drawPubSub(d, p, op, depth+1)
 		if op != "create_topic" && d.oneIn(2) {
 			args["topic"], args["name"] = own["topic"], own["name"]

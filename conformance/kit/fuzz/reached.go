@@ -168,6 +168,7 @@ func possible(system surface.System, op surface.Operation) []string {
 // never has results that the type of the operation allows, but the operation never returns.
 var never = map[pair]bool{
 	{"message", "publish", negative}: true, {"pubsub", "drain", negative}: true, {"pubsub", "redeliver", negative}: true,
+	{"pubsub", "discard", negative}:  true,
 	{"event", "redeliver", negative}: true, {"event", "discard", negative}: true,
 	{"event", "retry_now", negative}: true, {"event", "seek_to", negative}: true,
 	{"event", "end_delays", negative}: true,

@@ -111,16 +111,17 @@ func (d drawer) wrongName(name string, k known) any {
 		}
 		return pick(d, append([]string{"absent"}, names...)...)
 	case 2:
-		return pick[any](d, "", "é", "٣", "a\n", "\na", longest+"x", strings.Repeat("x", 65+d.IntN(300)), wire.Bytes("\xff"))
+		return pick[any](d, "", "é", "٣", "a\n", "\na", ".", "..", longest+"x", strings.Repeat("x", 250), strings.Repeat("x", 65+d.IntN(300)), wire.Bytes("\xff"))
 	case 3:
 		return "t" + string(rune(d.IntN(128))) // any ASCII character, which may be valid
 	}
 	return string(rune(d.IntN(128))) + "t"
 }
 
-// wrongPayload returns a payload that is too long by one character, or not UTF-8.
+// wrongPayload returns a payload that is too long by one character, or not UTF-8. It rarely exceeds a limit of 1 MiB,
+// because such a payload takes time.
 func (d drawer) wrongPayload(limit int) any {
-	if d.oneIn(2) {
+	if d.oneIn(2) && (limit < model.DefaultMaxPayload || d.oneIn(25)) {
 		unit := pick(d, "x", "é", "\U00010000")
 		return strings.Repeat(unit, limit/len(unit)+1)
 	}

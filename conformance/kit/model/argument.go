@@ -70,19 +70,22 @@ func text(name string, value any) (string, error) {
 	return "", fmt.Errorf("%s: %T is not a string", name, value)
 }
 
-// Limits are the options that all constructors have.
+// Limits are the options of the constructors that decide which names and payloads are valid.
 type Limits struct {
 	MaxPayload  int64 // in bytes
 	Binary      bool  // payloads may have any bytes
-	KafkaLimits bool  // names follow Kafka's rules for topics
+	KafkaLimits bool  // names follow Kafka's rules for topics; only event has this option
 	MaxBytes    int64 // stored bytes from which the broker is full; 0 is no limit, and pubsub has none
 }
 
-// DefaultMaxPayload is the limit in bytes if the option max_payload is missing or 0.
-const DefaultMaxPayload = 1024
+// The limits in bytes if the option max_payload is missing or 0.
+const (
+	DefaultEventPayload = 1024    // EB-05
+	DefaultMaxPayload   = 1 << 20 // of message and pubsub (MB-03)
+)
 
 // validateLimits checks the options of event and message, which have no others.
-func (l *Limits) validateLimits(options map[string]any, maxPayload Range) error {
+func (l *Limits) validateLimits(options map[string]any, maxPayload Range, byDefault int64) error {
 	for _, name := range slices.Sorted(maps.Keys(options)) {
 		var err error
 		if name == "max_bytes" {
@@ -94,7 +97,7 @@ func (l *Limits) validateLimits(options map[string]any, maxPayload Range) error 
 			return err
 		}
 	}
-	l.MaxPayload = cmp.Or(l.MaxPayload, DefaultMaxPayload)
+	l.MaxPayload = cmp.Or(l.MaxPayload, byDefault)
 	return nil
 }
 

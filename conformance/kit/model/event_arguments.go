@@ -57,7 +57,7 @@ func (e *Event) validateNew(args []any, options map[string]any) error {
 	if err != nil {
 		return err
 	}
-	return e.validateLimits(options, e.Rules.MaxPayload)
+	return e.validateLimits(options, e.Rules.MaxPayload, DefaultEventPayload)
 }
 
 // validate checks each argument, then that the topic exists (EB-03), and last

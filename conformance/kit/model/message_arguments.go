@@ -24,7 +24,7 @@ func (m *Message) validateNew(args []any, options map[string]any) error {
 	if err != nil {
 		return err
 	}
-	return m.validateLimits(options, m.Rules.MaxPayload)
+	return m.validateLimits(options, m.Rules.MaxPayload, DefaultMaxPayload)
 }
 
 // validate checks each argument, then that the topic exists (MB-02).

@@ -35,7 +35,7 @@ func CorrectMessageRules() MessageRules {
 		MaxPayload:  Range{0, 1 << 20},
 		Offset:      Range{0, math.MaxInt64},
 		Attempt:     Range{1, math.MaxInt32},
-		Identifier:  IsIdentifier,
+		Identifier:  isKafkaName,
 		Payload:     IsPayload,
 		Start:       func(*MessageTopic) int64 { return 0 },
 		Polled:      deliver,

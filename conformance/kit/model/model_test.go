@@ -97,7 +97,7 @@ topic t
   group g: members [m], next_at begins with map[m:1], dead letters [1 of partition 0, attempt 1, delivery 2], again [0 of partition 0, attempt 1, delivery 1]
     partition 0: owned by m, committed 2, a dead letter in flight as delivery 3 since 7, rests until 7
 `: worker, `
-1 attempts, payloads of at most 1024 bytes
+1 attempts, payloads of at most 1048576 bytes
 topic t: 2 messages
   group g: at 1, delivered 1 times, in flight, dead letters [0]
 `: message, `

@@ -1,5 +1,7 @@
 package model
 
+import "slices"
+
 // A PubSub is the model of the pub-sub broker. With lanes and pool, it delivers all messages
 // at the end of each call. A real broker may deliver them later, so a case must first wait for
 // the deliveries that it compares. The state is exported as in [Event].
@@ -18,11 +20,11 @@ type PubSub struct {
 // of them can be read.
 type PubSubTopic struct {
 	Name          string
-	Retain        int64 // number of retained messages; 0 is all
+	Retain        int64 // number of last messages that are kept for every subscription; 0 is all
 	Log           []string
 	Subscriptions []*PubSubSubscription    // in the order of their subscription
 	Groups        map[string]*PubSubCursor // including groups without members
-	Disconnected  map[string]bool          // name => the reason of the disconnection is kept
+	Disconnected  []string                 // the names whose reason of disconnection is kept, oldest first
 	Calls         map[string][]any         // name => what its handlers got: lists of offset, payload and attempt
 }
 
@@ -102,6 +104,7 @@ var pubsubOperations = map[string]func(*PubSub, pubsubCall) any{
 	"offset":       (*PubSub).offset,
 	"dead_letters": (*PubSub).deadLetters,
 	"redeliver":    (*PubSub).redeliver,
+	"discard":      (*PubSub).discard,
 	"status":       (*PubSub).status,
 	"calls_of":     (*PubSub).callsOf,
 }
@@ -112,8 +115,7 @@ func (p *PubSub) createTopic(c pubsubCall) any {
 		return false
 	}
 	p.Topics = append(p.Topics, &PubSubTopic{
-		Name: c.topic, Retain: c.retain, Groups: map[string]*PubSubCursor{},
-		Disconnected: map[string]bool{}, Calls: map[string][]any{},
+		Name: c.topic, Retain: c.retain, Groups: map[string]*PubSubCursor{}, Calls: map[string][]any{},
 	})
 	return true
 }
@@ -125,13 +127,16 @@ func (p *PubSub) subscribe(c pubsubCall) any {
 	s.Cursor = p.cursorFor(c)
 	s.Cursor.Members = append(s.Cursor.Members, s)
 	c.at.Subscriptions = append(c.at.Subscriptions, s)
-	delete(c.at.Disconnected, c.name)
+	c.at.ClearReason(c.name)
 	return nil
 }
 
 func (p *PubSub) cursorFor(c pubsubCall) *PubSubCursor {
 	if kept := c.at.Groups[c.group]; kept != nil {
 		kept.Policy = c.policy
+		if len(kept.Members) == 0 {
+			p.Rules.Resume(p, c.at, kept)
+		}
 		return kept
 	}
 	cursor := &PubSubCursor{Policy: c.policy, Next: p.Rules.Start(c.at)}
@@ -147,7 +152,7 @@ func (p *PubSub) unsubscribe(c pubsubCall) any {
 	if c.at == nil {
 		return false
 	}
-	delete(c.at.Disconnected, c.name)
+	c.at.ClearReason(c.name)
 	if c.of == nil {
 		return false
 	}
@@ -212,12 +217,20 @@ func (p *PubSub) redeliver(c pubsubCall) any {
 	return p.Rules.Redeliver(c.of.Cursor)
 }
 
+// discard deletes the dead letters, except those that wait for redelivery (PS-17).
+func (p *PubSub) discard(c pubsubCall) any {
+	if c.of == nil {
+		return int64(0)
+	}
+	return p.Rules.Discard(c.of.Cursor)
+}
+
 // status of an unknown subscription is empty, except for the reason of a disconnection
 // (PS-17).
 func (p *PubSub) status(c pubsubCall) any {
 	status := map[string]any{
 		"subscribed": false, "offset": Absent, "attempts": int64(0), "lost": int64(0),
-		"disconnected": c.at != nil && c.at.Disconnected[c.name],
+		"disconnected": c.at != nil && slices.Contains(c.at.Disconnected, c.name),
 	}
 	if c.of != nil {
 		cursor := c.of.Cursor
@@ -234,6 +247,20 @@ func (p *PubSub) callsOf(c pubsubCall) any {
 	}
 	return append([]any{}, c.at.Calls[c.name]...)
 }
+
+// FirstHeld returns the offset of the first message that the topic keeps for any subscription (PS-13).
+func (t *PubSubTopic) FirstHeld() int64 {
+	first := earliestKept(t)
+	for _, s := range t.Subscriptions {
+		if s.Cursor.Policy == Keep {
+			first = min(first, s.Cursor.Next)
+		}
+	}
+	return first
+}
+
+// ClearReason forgets that the name was disconnected (PS-17).
+func (t *PubSubTopic) ClearReason(name string) { t.Disconnected = without(t.Disconnected, name) }
 
 // End returns the next offset.
 func (t *PubSubTopic) End() int64 { return int64(len(t.Log)) }

@@ -13,12 +13,13 @@ import (
 // Values of the options dispatcher and policy.
 const (
 	Synchronous = "synchronous"
+	Keep        = "keep"
+	Drop        = "drop"
 	Disconnect  = "disconnect"
 	Block       = "block"
 
 	lanes = "lanes"
 	pool  = "pool"
-	drop  = "drop"
 )
 
 // DefaultMaxAttempts is the default of the option max_attempts (PS-07).
@@ -73,7 +74,7 @@ func (p *PubSub) validateOption(name string, value any) (err error) {
 
 // validate checks each argument and option, and then what they refer to (PS-16).
 func (p *PubSub) validate(op string, args []any) (pubsubCall, error) {
-	c := pubsubCall{policy: drop}
+	c := pubsubCall{policy: Keep}
 	args, options := split(op, args)
 	if err := p.validateArguments(op, &c, args); err != nil {
 		return c, err
@@ -149,7 +150,7 @@ func (p *PubSub) validateCallOption(op string, c *pubsubCall, name string, value
 	case "subscribe group":
 		c.group, err = p.identifier(name, value, p.Rules.Identifier)
 	case "subscribe policy":
-		c.policy, err = choice(name, value, drop, Disconnect, Block)
+		c.policy, err = choice(name, value, Keep, Drop, Disconnect, Block)
 	case "subscribe filter":
 		c.filter, err = readFilter(value)
 	default:
@@ -181,7 +182,7 @@ func (p *PubSub) validatePlace(op string, c pubsubCall) error {
 	case op == "wait_idle" && p.hasBacklog():
 		return &TimedOut{"messages are left"}
 	case op == "seek" && c.of != nil:
-		_, err := integer("offset", c.offset, p.Rules.SeekTo(p, c.at))
+		_, err := integer("offset", c.offset, p.Rules.SeekTo(p, c.at, c.of.Cursor))
 		return err
 	}
 	return nil

@@ -114,14 +114,14 @@ func (p *PubSub) next(t *PubSubTopic, c *PubSubCursor) *PubSubDelivery {
 	return d
 }
 
-// fallBehind applies the policy after messages were removed before they were read
-// (PS-13).
+// fallBehind applies the policy if the next message is no longer among the last ones (PS-13).
 func (p *PubSub) fallBehind(t *PubSubTopic, c *PubSubCursor) {
 	earliest := p.Rules.Earliest(t)
 	switch {
-	case c.Next >= earliest || len(c.Members) == 0:
+	case c.Next >= earliest || len(c.Members) == 0 || p.Rules.Keeps(t, c):
 	case c.Policy == Disconnect:
 		p.Rules.Disconnect(t, c)
+		t.Disconnected = t.Disconnected[max(0, len(t.Disconnected)-p.Rules.MostReasons):]
 	default:
 		p.Rules.Drop(c, earliest)
 	}

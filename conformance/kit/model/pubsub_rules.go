@@ -14,6 +14,7 @@ type PubSubRules struct {
 	Retain      Range // PS-13; 0 keeps all
 	Timeout     Range // PS-13, in milliseconds; 0 is the default
 	Offset      Range // PS-16, for seek
+	MostReasons int   // PS-17, of disconnections in a topic
 
 	Identifier func(name string) bool
 	Payload    func(payload string, limit int64) bool
@@ -22,8 +23,12 @@ type PubSubRules struct {
 	// FilterInGroup and BlockSynchronous allow invalid combinations (PS-13, PS-14).
 	FilterInGroup, BlockSynchronous bool
 
-	// Earliest returns the offset of the first retained message (PS-13).
+	// Earliest returns the offset of the first message that is kept for every subscription (PS-13).
 	Earliest func(*PubSubTopic) int64
+	// Keeps reports whether the topic also keeps the messages from the cursor's position on (PS-13).
+	Keeps func(*PubSubTopic, *PubSubCursor) bool
+	// Resume prepares a group without members for a new member, whose policy the group has by then (PS-14).
+	Resume func(*PubSub, *PubSubTopic, *PubSubCursor)
 	// HoldsUp reports whether a publisher must wait (PS-13).
 	HoldsUp func(*PubSubTopic) bool
 	// Start returns where a new subscription or group begins (PS-02, PS-14).
@@ -31,11 +36,12 @@ type PubSubRules struct {
 	// Leave removes a member from its cursor (PS-08).
 	Leave func(*PubSubCursor, *PubSubSubscription)
 	// SeekTo returns the offsets that seek accepts (PS-09).
-	SeekTo func(p *PubSub, t *PubSubTopic) Range
-	// Seek moves a cursor (PS-09). Redeliver makes its dead letters available again and
-	// returns their number (PS-17).
+	SeekTo func(*PubSub, *PubSubTopic, *PubSubCursor) Range
+	// Seek moves a cursor (PS-09). Redeliver makes its dead letters available again, and
+	// Discard deletes them. Both return their number (PS-17).
 	Seek      func(c *PubSubCursor, offset int64)
 	Redeliver func(*PubSubCursor) int64
+	Discard   func(*PubSubCursor) int64
 
 	// Topics and Cursors return what a drain goes through (PS-05).
 	Topics  func(*PubSub) iter.Seq[*PubSubTopic]
@@ -79,16 +85,20 @@ func CorrectPubSubRules() PubSubRules {
 		Retain:      Range{0, math.MaxInt32},
 		Timeout:     Range{0, 24 * 60 * 60 * 1000},
 		Offset:      Range{0, math.MaxInt64},
-		Identifier:  IsIdentifier,
+		MostReasons: 1000,
+		Identifier:  isKafkaName,
 		Payload:     IsPayload,
 		MayJoin:     hasPolicy,
 		Earliest:    earliestKept,
+		Keeps:       hasPolicyKeep,
+		Resume:      resume,
 		HoldsUp:     isHeldUp,
 		Start:       (*PubSubTopic).End,
 		Leave:       leave,
 		SeekTo:      keptAndEnd,
 		Seek:        seek,
 		Redeliver:   redeliver,
+		Discard:     discard,
 		Topics:      topicsNow,
 		Cursors:     cursorsNow,
 		MayServe:    isFree,
@@ -120,6 +130,16 @@ func earliestKept(t *PubSubTopic) int64 {
 	return max(0, t.End()-t.Retain)
 }
 
+func hasPolicyKeep(_ *PubSubTopic, c *PubSubCursor) bool { return c.Policy == Keep }
+
+// resume skips the messages that a group has lost while it had no members, because keep holds only what the topic
+// still has. The other policies apply at the next delivery (PS-14).
+func resume(p *PubSub, t *PubSubTopic, c *PubSubCursor) {
+	if earliest := p.Rules.Earliest(t); c.Policy == Keep && c.Next < earliest {
+		p.Rules.Drop(c, earliest)
+	}
+}
+
 // isHeldUp reports whether the topic is full and a subscription with the policy block
 // has not read the earliest message. Groups without members do not count (PS-13,
 // PS-14).
@@ -131,8 +151,13 @@ func isHeldUp(t *PubSubTopic) bool {
 		})
 }
 
-// keptAndEnd allows the retained offsets and the next one (PS-09, PS-16).
-func keptAndEnd(p *PubSub, t *PubSubTopic) Range { return Range{p.Rules.Earliest(t), t.End()} }
+// keptAndEnd allows the offsets that are kept for the cursor, and the next offset (PS-09, PS-13, PS-16).
+func keptAndEnd(p *PubSub, t *PubSubTopic, c *PubSubCursor) Range {
+	if p.Rules.Keeps(t, c) {
+		return Range{min(c.Next, p.Rules.Earliest(t)), t.End()}
+	}
+	return Range{p.Rules.Earliest(t), t.End()}
+}
 
 // topicsNow returns the topics that exist when the drain begins, oldest first (PS-05).
 func topicsNow(p *PubSub) iter.Seq[*PubSubTopic] { return slices.Values(slices.Clone(p.Topics)) }
@@ -186,7 +211,7 @@ func dropLost(c *PubSubCursor, earliest int64) {
 func disconnect(t *PubSubTopic, c *PubSubCursor) {
 	for _, s := range c.Members {
 		t.Subscriptions = without(t.Subscriptions, s)
-		t.Disconnected[s.Name] = true
+		t.Disconnected = append(t.Disconnected, s.Name)
 	}
 	for name, group := range t.Groups {
 		if group == c {
@@ -258,6 +283,12 @@ func redeliver(c *PubSubCursor) int64 {
 		l.Attempts = 0
 		c.Again = append(c.Again, l)
 	}
+	c.Parked = nil
+	return int64(n)
+}
+
+func discard(c *PubSubCursor) int64 {
+	n := len(c.Parked)
 	c.Parked = nil
 	return int64(n)
 }

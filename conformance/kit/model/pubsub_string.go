@@ -19,7 +19,7 @@ func (p *PubSub) String() string {
 	}
 	b.WriteString("\n")
 	for _, t := range p.Topics {
-		fmt.Fprintf(&b, "topic %s: messages %d through %d\n", t.Name, earliestKept(t), t.End()-1)
+		fmt.Fprintf(&b, "topic %s: messages %d through %d\n", t.Name, t.FirstHeld(), t.End()-1)
 		b.WriteString(t.String())
 	}
 	return b.String()
@@ -36,7 +36,7 @@ func (t *PubSubTopic) String() string {
 		group := t.Groups[name]
 		fmt.Fprintf(&b, "  group %s: %s, %s\n", name, group, group.members())
 	}
-	for _, name := range slices.Sorted(maps.Keys(t.Disconnected)) {
+	for _, name := range t.Disconnected {
 		fmt.Fprintf(&b, "  %s: disconnected\n", name)
 	}
 	return b.String()
@@ -60,7 +60,7 @@ func (c *PubSubCursor) String() string {
 	if c.Attempts > 0 {
 		text += fmt.Sprintf(", failed %d times", c.Attempts)
 	}
-	if c.Policy != drop || c.Lost > 0 {
+	if c.Policy != Keep || c.Lost > 0 {
 		text += fmt.Sprintf(", %s, lost %d", c.Policy, c.Lost)
 	}
 	if len(c.Parked)+len(c.Again) > 0 {

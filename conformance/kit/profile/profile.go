@@ -58,7 +58,7 @@ var table = [...]struct {
 	}},
 	Storage: {"storage", "event: files, clusters, backups", []string{surface.File, surface.SyncSends}},
 	Subscriptions: {"subscriptions", "pubsub: dead letters, dispatchers, filters, groups", []string{
-		surface.Redeliver, surface.Status, surface.PubSubLog,
+		surface.Redeliver, surface.Discard, surface.Status, surface.PubSubLog,
 	}},
 	Kafka: {"kafka", "assign: all of Kafka's formats, static members, errors", nil},
 }

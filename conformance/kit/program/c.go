@@ -229,7 +229,7 @@ func cSubscribeOptions(c call) string {
 	if c.Options == nil {
 		return "NULL"
 	}
-	group, policy, filtered := "NULL, 0", "EB_PUBSUB_DROP", 0
+	group, policy, filtered := "NULL, 0", "EB_PUBSUB_KEEP", 0
 	if v, ok := c.Options["group"]; ok {
 		group = cLiteral(v, surface.Identifier)
 	}

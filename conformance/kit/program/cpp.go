@@ -127,7 +127,7 @@ func cppSendOption(name, value string) string {
 }
 
 func cppSubscribeOptions(c call, n int) string {
-	group, filter, policy := "std::nullopt", "nullptr", "eventbroker::Policy::drop"
+	group, filter, policy := "std::nullopt", "nullptr", "eventbroker::Policy::keep"
 	if v, ok := c.Options["group"]; ok {
 		group = cppLiteral(v, surface.String)
 	}

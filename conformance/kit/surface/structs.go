@@ -135,7 +135,7 @@ var (
 	}}
 
 	Dispatcher = &Choice{"dispatcher", []any{"synchronous", "lanes", "pool"}, true}
-	Policy     = &Choice{"policy", []any{"drop", "disconnect", "block"}, true}
+	Policy     = &Choice{"policy", []any{"keep", "drop", "disconnect", "block"}, true}
 
 	// Rule tells a handler what to do. The first rule applies that matches the
 	// payload, or has no match, and was applied less often than times. The handler

@@ -129,6 +129,7 @@ const (
 	Batch        = "batch"         // the operations publish_many and ack_many exist
 	SendMany     = "send_many"     // the operation send_many exists
 	Redeliver    = "redeliver"     // the operation redeliver exists
+	Discard      = "discard"       // the operation discard of pubsub exists
 	Status       = "status"        // the operation status exists
 	Next         = "next"          // next, next_at and the operations for dead letters exist
 	JoinWith     = "join_with"     // the operation join_with and the outcome fail exist
@@ -136,7 +137,7 @@ const (
 	Failures     = "failures"      // the operation failures exists
 	Describe     = "describe"      // the operations topics, groups and describe exist
 	Binary       = "binary"        // the option binary exists
-	KafkaLimits  = "kafka_limits"  // the option kafka_limits exists
+	KafkaLimits  = "kafka_limits"  // the event broker has the option kafka_limits
 	MaxBytes     = "max_bytes"     // the option max_bytes exists
 	Order        = "order"         // the option and the argument order exist
 	Delay        = "delay"         // the option delay exists
@@ -229,9 +230,8 @@ var (
 	deliveries = Param{"deliveries", List{Int64}} // numbers of dead letters
 
 	// Options of all constructors.
-	maxPayload  = Param{"max_payload", Int32}
-	binary      = Param{Binary, Flag}
-	kafkaLimits = Param{KafkaLimits, Flag}
+	maxPayload = Param{"max_payload", Int32}
+	binary     = Param{Binary, Flag}
 
 	maxBytes = Param{MaxBytes, Int64} // not of pubsub
 )
@@ -242,7 +242,7 @@ var Systems = []System{
 		Name:    "event",
 		Clause:  "EB-01",
 		New:     []Param{{"capacity_per_partition", Int32}},
-		Options: []Param{maxPayload, binary, kafkaLimits, maxBytes},
+		Options: []Param{maxPayload, binary, {KafkaLimits, Flag}, maxBytes},
 		Operations: []Operation{
 			{
 				Name: "create", Clause: "EB-02", Returns: Bool,
@@ -410,7 +410,7 @@ var Systems = []System{
 		Name:    "message",
 		Clause:  "MB-01",
 		New:     []Param{{"max_attempts", Int32}},
-		Options: []Param{maxPayload, binary, kafkaLimits, maxBytes},
+		Options: []Param{maxPayload, binary, maxBytes},
 		Operations: []Operation{
 			{Name: "create_topic", Clause: "MB-02", Params: []Param{topic}, Returns: Bool},
 			{Name: "publish", Clause: "MB-03", Weight: 6, Params: []Param{topic, payload}, Returns: Int64},
@@ -423,7 +423,7 @@ var Systems = []System{
 	{
 		Name:    "pubsub",
 		Clause:  "PS-16",
-		Options: []Param{{"dispatcher", Dispatcher}, {"workers", Int32}, {"max_attempts", Int32}, maxPayload, {"block_timeout", Time}, binary, kafkaLimits},
+		Options: []Param{{"dispatcher", Dispatcher}, {"workers", Int32}, {"max_attempts", Int32}, maxPayload, {"block_timeout", Time}, binary},
 		Operations: []Operation{
 			{Name: "create_topic", Clause: "PS-01", Params: []Param{topic}, Returns: Bool, Options: []Param{{"retain", Int32}}},
 			{Name: "subscribe", Clause: "PS-02", Weight: 5, Params: []Param{topic, name, {"rules", List{Rule}}}, Returns: Null,
@@ -437,6 +437,7 @@ var Systems = []System{
 			{Name: "dead_letters", Clause: "PS-07", Weight: 3, Params: []Param{topic, name}, Returns: List{Letter}},
 			{Name: "calls_of", Clause: "PS-05", Weight: 5, Params: []Param{topic, name}, Returns: List{Received}}, // the adapter's own
 			{Name: "redeliver", Clause: "PS-17", Weight: 2, Params: []Param{topic, name}, Returns: Int32, Feature: Redeliver},
+			{Name: "discard", Clause: "PS-17", Weight: 2, Params: []Param{topic, name}, Returns: Int32, Feature: Discard},
 			{Name: "status", Clause: "PS-17", Weight: 3, Params: []Param{topic, name}, Returns: SubscriptionStatus, Feature: Status},
 		},
 		Unmodelled: slices.Concat(closeOperations(), wholeMessageOperations(), gateOperations(PubSubThreads)),

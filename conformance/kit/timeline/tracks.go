@@ -129,14 +129,14 @@ func (r *recorder) pubsub(m *model.PubSub, handled map[place]int) {
 	offset := func(l *model.PubSubLetter) string { return fmt.Sprint("#", l.Offset) }
 	received := func(call any) string { return delivery(call.([]any)[0].(int64), call.([]any)[2].(int64)) }
 	for _, topic := range m.Topics {
-		r.log(place{topic.Name, "", whole, ""}, m.Rules.Earliest(topic), topic.End(), false)
+		r.log(place{topic.Name, "", whole, ""}, topic.FirstHeld(), topic.End(), false)
 		cells := map[string]Cell{}    // by subscription
 		failed := map[string]string{} // by subscription
 		groups := map[*model.PubSubCursor]string{}
 		for name, cursor := range topic.Groups {
 			groups[cursor] = "group " + name + " "
 		}
-		for name := range topic.Disconnected {
+		for _, name := range topic.Disconnected {
 			cells[name] = Cell{Text: "disconnected"}
 		}
 		for _, s := range topic.Subscriptions {

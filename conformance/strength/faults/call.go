@@ -142,3 +142,12 @@ func Refuse(option string, value int64) func(*Call) {
 		}
 	}
 }
+
+// Default returns a fault: the constructor takes this value if the option is missing.
+func Default(option string, value int64) func(*Call) {
+	return func(c *Call) {
+		if _, given := c.Args[option]; c.Op == New && !given {
+			c.Args[option] = value
+		}
+	}
+}

@@ -56,7 +56,15 @@ var topics = []fault{
 	{What: "The constructor refuses a max_payload of 1 MiB.", Rules: func(r *rules) { r.MaxPayload.Max = 1<<20 - 1 }},
 	{What: "Offsets have only 53 bits, as in JavaScript.", Core: true, Rules: func(r *rules) { r.Offset.Max = 1 << 53 }},
 	{What: "Payloads are trimmed.", Core: true, Hears: func(c *call) { c.ChangeText(strings.TrimSpace, "payload") }},
+	{What: "Names have the event broker's limits.", Rules: func(r *rules) { r.Identifier = model.IsIdentifier }},
+	{What: "Without max_payload, a payload has at most 1,024 bytes.", Hears: faults.Default("max_payload", 1024)},
+	{What: "Without max_payload, a payload of 1 MiB is refused.", Hears: faults.Default("max_payload", 1<<20-1)},
 	{
+		What: "Names of 249 bytes are refused.",
+		Rules: func(r *rules) {
+			r.Identifier = func(name string) bool { return correct.Identifier(name) && len(name) < 249 }
+		},
+	}, {
 		What: "Names of 64 bytes are refused.",
 		Core: true,
 		Rules: func(r *rules) {

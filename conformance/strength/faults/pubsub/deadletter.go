@@ -7,7 +7,7 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/strength/faults"
 )
 
-// Dead letters, and their redelivery.
+// Dead letters, redeliver and discard.
 var deadLetters = []fault{
 	{What: "The third failure also drops the next message.", Core: true, Rules: givingUpAt(3, func(d *delivery) { d.Cursor.Next = min(d.Cursor.Next+1, d.Topic.End()) })},
 	{What: "The tenth failure drops the whole backlog.", Core: true, Rules: givingUpAt(10, func(d *delivery) { d.Cursor.Next = d.Topic.End() })},
@@ -39,6 +39,27 @@ var deadLetters = []fault{
 				s.Cursor.Parked = slices.DeleteFunc(s.Cursor.Parked, func(l *letter) bool { return l.Offset < correct.Earliest(topicOf(p, c)) })
 			}
 		}, "dead_letters", "redeliver"),
+	},
+	{What: "discard refuses an unknown subscription.", Around: faults.Refuses(isAbsent, "discard")},
+	{What: "discard only counts the dead letters.", Rules: func(r *rules) { r.Discard = func(c *cursor) int64 { return int64(len(c.Parked)) } }},
+	{What: "discard offers the dead letters again.", Rules: func(r *rules) { r.Discard = correct.Redeliver }},
+	{What: "discard also deletes the dead letters that are being offered again.", Rules: discarding(func(c *cursor) { c.Again = nil })},
+	{What: "discard resets the failed attempts of the next message.", Rules: discarding(func(c *cursor) { c.Attempts = 0 })},
+	{
+		What: "discard also counts the dead letters that are being offered again.",
+		Rules: func(r *rules) {
+			r.Discard = func(c *cursor) int64 { return correct.Discard(c) + int64(len(c.Again)) }
+		},
+	}, {
+		What: "discard is done for all subscriptions of the topic.",
+		Around: faults.After(func(p *model.PubSub, c call, result any) any {
+			if t := topicOf(p, c); t != nil {
+				for cursor := range correct.Cursors(t) {
+					correct.Discard(cursor)
+				}
+			}
+			return result
+		}, "discard"),
 	},
 	{What: "redeliver refuses an unknown subscription.", Around: faults.Refuses(isAbsent, "redeliver")},
 	{
@@ -156,6 +177,16 @@ func givingUpAt(attempt int64, then func(*delivery)) func(*rules) {
 		r.Park = func(d *delivery) {
 			correct.Park(d)
 			then(d)
+		}
+	}
+}
+
+// discarding makes discard change the cursor in another way, too.
+func discarding(also func(*cursor)) func(*rules) {
+	return func(r *rules) {
+		r.Discard = func(c *cursor) int64 {
+			also(c)
+			return correct.Discard(c)
 		}
 	}
 }

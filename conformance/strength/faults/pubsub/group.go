@@ -103,7 +103,7 @@ var groups = []fault{
 				others := slices.Clone(c.Members[1:])
 				correct.Disconnect(t, c)
 				for _, s := range others {
-					delete(t.Disconnected, s.Name)
+					t.ClearReason(s.Name)
 				}
 			}
 		},

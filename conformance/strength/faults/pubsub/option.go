@@ -27,19 +27,23 @@ var options = []fault{
 	{What: "The option dispatcher ignores case.", Hears: func(c *call) { c.ChangeText(strings.ToLower, "dispatcher") }},
 	{What: "The option policy ignores case.", Hears: func(c *call) { c.ChangeText(strings.ToLower, "policy") }},
 	{What: "Payloads are trimmed.", Core: true, Hears: func(c *call) { c.ChangeText(strings.TrimSpace, "payload") }},
+	{What: "Names have the event broker's limits.", Rules: func(r *rules) { r.Identifier = model.IsIdentifier }},
+	{What: "Without max_payload, a payload has at most 1,024 bytes.", Hears: faults.Default("max_payload", 1024)},
+	{What: "Without max_payload, a payload of 1 MiB is refused.", Hears: faults.Default("max_payload", 1<<20-1)},
 	{
+		What: "Names of 249 bytes are refused.",
+		Rules: func(r *rules) {
+			r.Identifier = func(name string) bool { return correct.Identifier(name) && len(name) < 249 }
+		},
+	}, {
 		What: "Names of 64 bytes are refused.",
 		Core: true,
 		Rules: func(r *rules) {
 			r.Identifier = func(name string) bool { return correct.Identifier(name) && len(name) < 64 }
 		},
 	}, {
-		What: "Without max_attempts, a message has 5 attempts.",
-		Hears: inNew(func(c *call) {
-			if _, given := c.Args["max_attempts"]; !given {
-				c.Args["max_attempts"] = int64(5)
-			}
-		}),
+		What:  "Without max_attempts, a message has 5 attempts.",
+		Hears: faults.Default("max_attempts", 5),
 	}, {
 		What:  "An empty dispatcher is the default.",
 		Hears: inNew(func(c *call) { deleteIf(c, "dispatcher", "") }),
