@@ -10,13 +10,13 @@ import (
 const (
 	MaxIdentifier     = 64      // maximum length of a name in bytes
 	MaxKafkaName      = 249     // maximum length of a name with the option KafkaLimits
-	DefaultMaxPayload = 1 << 10 // default of the option MaxPayload in bytes
+	DefaultMaxPayload = 1 << 10 // default of the option MaxPayload of event.New, in bytes
 	MaxMaxPayload     = 1 << 20 // maximum of the option MaxPayload
 	RecordBytes       = 32      // what the option MaxBytes counts for a record beside its content
 )
 
-// Options are the options that all brokers have. The zero value has the defaults. eventbroker.At has its own options,
-// with higher defaults.
+// Options are the limits of a broker. The zero value has the defaults of the event broker's constructor. eventbroker.At,
+// the message broker and pub-sub have their own options, with higher defaults.
 type Options struct {
 	// MaxPayload is the maximum length of a payload in bytes, from 1 through
 	// 1,048,576. The default, 0, means 1,024.
@@ -33,6 +33,14 @@ type Options struct {
 	// record and each dead letter counts its payload, its attributes and [RecordBytes]. All topics of an
 	// event broker then share one lock. The default, 0, means no limit.
 	MaxBytes int64 `level:"3"`
+}
+
+// Widened returns the options with the names of Kafka, and with the largest payload as the default. The message broker
+// and pub-sub always have these limits.
+func (o Options) Widened() Options {
+	o.MaxPayload = cmp.Or(o.MaxPayload, MaxMaxPayload)
+	o.KafkaLimits = true
+	return o
 }
 
 // Limits validate names and payloads for a broker. Create them with [NewLimits].

@@ -28,8 +28,13 @@ func shim_go_message_connect_existing(
 ) C.int64_t {
 	return connect(url, name, &options, handle, func(url, name string, o natscluster.Options) (*message.Broker, error) {
 		b, err := natscluster.ConnectExistingMessage(context.Background(), url, name, o)
-		if err == nil {
-			putOptions((*C.eb_event_options)(adopted), b.Options())
+		if err == nil && adopted != nil {
+			has := b.Options()
+			binary, _ := boolResult(has.Binary, nil)
+			*adopted = C.eb_message_options{
+				size: adopted.size, max_payload: C.int64_t(has.MaxPayload), binary: C.int64_t(binary),
+				max_bytes: C.int64_t(has.MaxBytes),
+			}
 		}
 		return b, err
 	})
@@ -42,7 +47,7 @@ func connect(
 ) (result C.int64_t) {
 	defer recoverPanic(&result)
 	refreshEnvironment()
-	common, err := readOptions(o.max_payload, o.binary, o.kafka_limits, o.max_bytes)
+	common, err := readOptions(o.max_payload, o.binary, 0, o.max_bytes)
 	var kept keptStrings
 	url = kept.add("url", url)
 	name = kept.add("name", name)
@@ -56,13 +61,12 @@ func connect(
 		return report(err)
 	}
 	b, err := open(url, name, natscluster.Options{
-		MaxPayload:  common.MaxPayload,
-		Binary:      common.Binary,
-		KafkaLimits: common.KafkaLimits,
-		MaxBytes:    common.MaxBytes,
-		Timeout:     duration(o.timeout),
-		Lease:       duration(o.lease),
-		Security:    security,
+		MaxPayload: common.MaxPayload,
+		Binary:     common.Binary,
+		MaxBytes:   common.MaxBytes,
+		Timeout:    duration(o.timeout),
+		Lease:      duration(o.lease),
+		Security:   security,
 	})
 	if err != nil {
 		return report(err)

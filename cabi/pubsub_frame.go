@@ -13,7 +13,7 @@ const deliverySize = 56
 func putDelivery(buf unsafe.Pointer, token uint64, d *engine.Delivery) {
 	frame := unsafe.Slice((*byte)(buf), deliverySize+len(d.Topic)+len(d.Payload))
 	needsThread, _ := boolResult(d.Spare, nil)
-	putWords(frame, int64(token), int64(d.Tag.(uint64)), d.Offset, int64(d.Attempt), needsThread,
+	putWords(frame, int64(token), int64(d.Tag.(*subscriber).cookie), d.Offset, int64(d.Attempt), needsThread,
 		int64(len(d.Topic)), int64(len(d.Payload)))
 	n := copy(frame[deliverySize:], d.Topic)
 	copy(frame[deliverySize+n:], d.Payload)

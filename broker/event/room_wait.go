@@ -60,6 +60,14 @@ func (w *roomWait) follow(thread holder.Thread) {
 	for _, h := range holds {
 		forget := context.AfterFunc(h.Stopping, w.cutShort)
 		w.cleanUps = append(w.cleanUps, func() { forget() })
+		if h.Closer != nil {
+			forget := context.AfterFunc(h.Closing, func() {
+				if wait.AwaitStall(h.Closer()) {
+					w.stop(true, h.GiveBack)
+				}
+			})
+			w.cleanUps = append(w.cleanUps, func() { forget() })
+		}
 	}
 }
 
@@ -67,18 +75,18 @@ func (w *roomWait) cutShort() {
 	select {
 	case <-w.Done():
 	case <-time.After(roomGrace):
-		w.stop(true)
+		w.stop(true, nil)
 	}
 }
 
 func (w *roomWait) Stop() ([]Receipt, error) {
-	w.stop(false)
+	w.stop(false, nil)
 	return w.receipts, w.err
 }
 
 // stop ends the wait once. The waiting thread gets the result only after the give-back, because its handler would
-// otherwise fail first.
-func (w *roomWait) stop(isCutShort bool) {
+// otherwise fail first. giveBackStalled is for a handler that no stop waits for yet, or nil.
+func (w *roomWait) stop(isCutShort bool, giveBackStalled func()) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if w.isOver {
@@ -96,6 +104,9 @@ func (w *roomWait) stop(isCutShort bool) {
 			if h.Stopping.Err() != nil { // a handler may outlast a loop that it runs
 				h.GiveBack()
 			}
+		}
+		if giveBackStalled != nil {
+			giveBackStalled()
 		}
 		if errors.Is(w.err, broker.ErrFull) {
 			w.err = fmt.Errorf("%w; a stop has ended the wait, and has given back the handler's record", w.err)

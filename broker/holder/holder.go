@@ -34,6 +34,14 @@ type Hold struct {
 	Closing context.Context
 	// GiveBack makes the handler's records come again. What the handler does afterwards costs no attempt.
 	GiveBack func()
+
+	// Only pub-sub sets the following fields.
+
+	// Delivery is the engine's delivery.
+	Delivery any
+	// Closer returns the thread that waits for the handler, once Closing has ended. That thread may be running the
+	// handler, so the send itself must notice that it is stalled.
+	Closer func() Thread
 }
 
 var finders []func(Thread) []Hold

@@ -15,8 +15,8 @@
 // network, and may also fail with [broker.ErrUnreachable], [broker.ErrTimedOut] or
 // [broker.ErrUnknownOutcome]. Its Close ends only the connection.
 //
-// The names of topics and groups have 1 to 64 characters: letters A-Z and a-z,
-// digits, _ and -. Options.KafkaLimits allows more.
+// The names of topics and groups have 1 to 249 characters: letters A-Z and a-z,
+// digits, _, - and dots.
 package message
 
 import (
@@ -51,9 +51,18 @@ type DeadLetter struct {
 	Attempts int // how often it was delivered
 }
 
-// Options of a broker are MaxPayload, Binary, KafkaLimits and MaxBytes; see [broker.Options]. The zero
-// value has the defaults.
-type Options = broker.Options
+// Options of a broker. The zero value has the defaults.
+type Options struct {
+	// MaxPayload is the maximum length of a payload in bytes, from 1 through 1,048,576. The default, 0, means that
+	// maximum.
+	MaxPayload int
+	// Binary allows payloads of any bytes. By default they must be valid UTF-8, so that programs in every language can
+	// read them as text.
+	Binary bool
+	// MaxBytes makes the broker full while it stores at least this many bytes. Each message counts its payload and
+	// [broker.RecordBytes]. The default, 0, means no limit.
+	MaxBytes int64
+}
 
 // A Broker is a message broker in memory, or a connection to a cluster. Create it with [New]; the zero
 // Broker is closed. It must not be copied.
@@ -71,6 +80,11 @@ type Broker struct {
 // maxAttempts times, from 1 through 2,147,483,647. It fails with
 // [broker.ErrInvalidArgument] if maxAttempts or an option is out of range.
 func New(maxAttempts int, options Options) (*Broker, error) {
+	limits := broker.Options{MaxPayload: options.MaxPayload, Binary: options.Binary, MaxBytes: options.MaxBytes}
+	return newBroker(maxAttempts, limits.Widened())
+}
+
+func newBroker(maxAttempts int, options broker.Options) (*Broker, error) {
 	if err := broker.CheckRange("max_attempts", maxAttempts, 1, MaxAttempts); err != nil {
 		return nil, err
 	}
@@ -82,7 +96,9 @@ func New(maxAttempts int, options Options) (*Broker, error) {
 }
 
 // Options returns the options of the broker, with the default in place of a MaxPayload of 0.
-func (b *Broker) Options() broker.Options { return broker.Options(b.limits) }
+func (b *Broker) Options() Options {
+	return Options{MaxPayload: b.limits.MaxPayload, Binary: b.limits.Binary, MaxBytes: b.limits.MaxBytes}
+}
 
 // Close releases all topics. Calls in progress finish; later calls fail with
 // [broker.ErrClosed]. Closing twice is allowed. It always returns nil.

@@ -61,8 +61,8 @@ var (
 func (stateMachine) IsSend(operation string) bool { return operation == "publish" }
 
 // NewMachine is for package cluster. It returns the broker of a replica, and fails like [New].
-func NewMachine(maxAttempts int, options Options) (remote.Machine, error) {
-	b, err := New(maxAttempts, options)
+func NewMachine(maxAttempts int, options broker.Options) (remote.Machine, error) {
+	b, err := newBroker(maxAttempts, options)
 	return stateMachine{b}, err
 }
 

@@ -12,16 +12,14 @@
 //	HandlerTimeout  how long a call of a handler in a Pool may take (no limit)
 //	MaxAttempts     attempts before a message becomes a dead letter (3)
 //	BlockTimeout    how long Publish waits for subscriptions that block it (1 s)
-//	MaxPayload      maximum length of a payload in bytes (1,024)
+//	MaxPayload      maximum length of a payload in bytes (1 MiB)
 //	Binary          allows payloads of any bytes (only UTF-8)
-//	KafkaLimits     allows names with dots and up to 249 characters
 //	Journal         keeps the state on disk, see package disk (none)
 //
-// With [Synchronous], handlers run only while you call [Broker.Drain], which
+// With [Synchronous], handlers run only in [Broker.Drain] and [Broker.Close], which
 // makes tests independent of timing. With [Lanes] and [Pool], publishing a
 // message starts its delivery; a failed message is offered again after 100 ms,
-// then after twice as long each time, up to 10 s. Call [Broker.WaitIdle] before
-// [Broker.Close], otherwise messages that are still waiting are not handled.
+// then after twice as long each time, up to 10 s.
 //
 // Any number of goroutines may use the same [Broker], and handlers may call it,
 // too. Each call except Drain is atomic.
@@ -32,14 +30,13 @@
 // [errors.Is]. If the journal cannot save a change, it is the journal's error,
 // for example [broker.ErrDiskFull]. Only after a failed sync may the file have the change.
 //
-// The names of topics, subscriptions and groups have 1 to 64 characters: letters
-// A-Z and a-z, digits, _ and -. Options.KafkaLimits allows more.
+// The names of topics, subscriptions and groups have 1 to 249 characters: letters
+// A-Z and a-z, digits, _, - and dots.
 package pubsub
 
 import (
 	"context"
 	"errors"
-	"math"
 	"sync"
 
 	"github.com/eventbroker/eventbroker/broker"
@@ -62,7 +59,7 @@ type Message struct {
 // A Handler processes a message and confirms it by returning nil. If it returns
 // an error, panics or calls [runtime.Goexit], the attempt has failed and the
 // message is offered again. It may call all methods of the broker. The context
-// ends when the subscription ends, when the broker closes, or after
+// ends when the subscription ends, when [Broker.Close] has closed the broker, or after
 // Options.HandlerTimeout.
 //
 // Failed attempts are logged to [log/slog.Default]: for each subscription, at most 10 retries and 10 dead letters
@@ -103,7 +100,7 @@ type Broker struct {
 
 // New returns a broker. It has the topics and subscriptions of its journal, or
 // none. It fails with [broker.ErrInvalidArgument] if an option is out of range or
-// the journal needs Binary or KafkaLimits, and with the journal's error if the
+// the journal needs Binary, and with the journal's error if the
 // journal cannot be read. After an error, the journal remains open.
 func New(options Options) (*Broker, error) {
 	e, err := engine.New(engine.Options(options))
@@ -122,12 +119,13 @@ func New(options Options) (*Broker, error) {
 	return b, nil
 }
 
-// Close stops the broker. It cancels the context of the running handlers and
-// waits until they return; no other handler starts. Calls that wait, and later
-// calls, fail with [broker.ErrClosed]. Closing twice is allowed.
+// Close closes the broker. Without a journal, the handlers first get the waiting messages, and those that they publish
+// meanwhile; with [Synchronous], Close calls them. Retries, and the messages of other publishers, get as much time
+// again, but at least a second. Close logs the number of messages that are left. To leave a subscription's messages, or
+// to cancel its handler, call [Broker.Unsubscribe] first.
 //
-// With [Lanes] and [Pool], call [Broker.WaitIdle] first. Otherwise the handlers do
-// not get the messages that are still waiting; without a journal, Close logs their number.
+// Close then cancels the context of the running handlers and waits until they return; no other handler starts. Calls
+// that wait, and later calls, fail with [broker.ErrClosed]. Closing twice is allowed.
 //
 // It returns nil, or the error of the journal's Close. After such an error, the journal may
 // lack changes. Check it if your program only consumes messages: with [Lanes] and [Pool], no
@@ -136,16 +134,34 @@ func New(options Options) (*Broker, error) {
 // Close does not wait for handlers that have exceeded Options.HandlerTimeout. If
 // a handler calls Close, Close does not wait for any handler, and returns nil.
 func (b *Broker) Close() error {
-	b.engine.Close()
-	b.cancel()
-	b.engine.ReportUnhandled().Entry().Log()
-	if insideHandler() {
+	isInHandler := insideHandler()
+	b.finishAndClose(isInHandler)
+	if isInHandler {
 		return nil
 	}
 	err := b.engine.CloseError()
 	for b.waitForWorkers() { // repeat, because a worker whose handler called Goexit starts another one
 	}
 	return err
+}
+
+// finishAndClose delivers the messages that would be lost, and closes the engine (PS-22).
+func (b *Broker) finishAndClose(isInHandler bool) {
+	defer func() { // also if a handler calls Goexit
+		b.engine.Close()
+		b.cancel()
+		b.engine.ReportUnhandled().Entry().Log()
+	}()
+	var c call
+	defer c.register()()
+	for {
+		walk, _ := b.engine.Finish(context.Background(), isInHandler) // only the context makes it fail
+		if walk == nil {
+			return
+		}
+		_, _ = c.drain(walk) // only a journal fails
+		c.delivery.Store(nil)
+	}
 }
 
 // State returns the state that a journal keeps, at one instant. disk.Backup writes it to a
@@ -271,25 +287,12 @@ func (b *Broker) Drain() (confirmed int, err error) {
 	if walk == nil {
 		return 0, err
 	}
-	defer walk.End() // also if a handler calls Goexit
-	for {
-		d, saveErr := walk.Next(math.MaxInt)
-		if (d == nil && saveErr == nil) || errors.Is(saveErr, broker.ErrClosed) {
-			return confirmed, err
-		}
-		if d != nil {
-			var c call
-			c.run(d, 0)
-			confirmed += c.confirmed
-			saveErr = c.err
-		}
-		err = errors.Join(err, saveErr)
-	}
+	var c call
+	return c.drain(walk)
 }
 
 // WaitIdle waits until no subscription has a message left: each message was
-// confirmed, was skipped by a filter, or is a dead letter. With [Lanes] and
-// [Pool], call it before [Broker.Close]. With [Synchronous], it does not call
+// confirmed, was skipped by a filter, or is a dead letter. With [Synchronous], it does not call
 // handlers, but waits until other goroutines have called [Broker.Drain] often
 // enough. It does not wait for subscriptions without a handler, which come from
 // a journal.
@@ -309,7 +312,7 @@ func (b *Broker) WaitIdle(ctx context.Context) error {
 // attempts are counted from 1 again. A warning counts the skipped messages.
 //
 // It fails with [broker.ErrInvalidArgument] if a name is malformed, or if the
-// offset is before the earliest message that the topic has or after its end, and
+// offset is before the earliest message that the topic keeps for it or after its end, and
 // with [broker.ErrClosed] after [Broker.Close].
 func (b *Broker) Seek(topic, name string, offset int64) (bool, error) {
 	return b.engine.Seek(topic, name, offset)
@@ -334,6 +337,9 @@ func (b *Broker) DeadLetters(topic, name string) ([]DeadLetter, error) {
 // before any other message, and returns how many there are. Their attempts are
 // counted from 1 again.
 func (b *Broker) Redeliver(topic, name string) (int, error) { return b.engine.Redeliver(topic, name) }
+
+// Discard deletes all dead letters of a subscription, or of its group, and returns how many there were.
+func (b *Broker) Discard(topic, name string) (int, error) { return b.engine.Discard(topic, name) }
 
 // Status returns the state of a subscription.
 func (b *Broker) Status(topic, name string) (Status, error) {

@@ -30,17 +30,12 @@ type Options struct {
 	BlockTimeout time.Duration
 
 	// MaxPayload is the maximum length of a payload in bytes, from 1 through
-	// 1,048,576. The default, 0, means 1,024.
+	// 1,048,576. The default, 0, means that maximum.
 	MaxPayload int
 
 	// Binary allows payloads of any bytes. By default they must be valid UTF-8, so that
 	// programs in every language can read them as text.
 	Binary bool
-
-	// KafkaLimits allows the names that Kafka allows for topics: 1 to 249 characters out of
-	// A-Z a-z 0-9 . _ and -, but not "." and "..". By default, names have 1 to 64 characters
-	// and no dot.
-	KafkaLimits bool
 
 	// Journal keeps the broker's state, so that it survives a restart. Package
 	// disk has one that uses a file. The broker closes it. The default is nil:
@@ -66,8 +61,8 @@ const (
 // A TopicOption is an option of [Broker.CreateTopic].
 type TopicOption func(*engine.TopicOptions)
 
-// Retain makes the topic keep only its last n messages. By default, and with 0,
-// it keeps all.
+// Retain makes the topic remove a message when it is no longer among the last n, and all subscriptions have passed it.
+// For a hard bound, give the subscriptions another [Policy] than [Keep]. By default, and with 0, the topic keeps all.
 func Retain(n int) TopicOption { return func(o *engine.TopicOptions) { o.Retain = n } }
 
 // A SubscribeOption is an option of [Broker.Subscribe].
@@ -93,15 +88,15 @@ func Where(filter Filter) SubscribeOption {
 	}
 }
 
-// A Policy decides what happens if a topic with [Retain] has removed messages
-// that a subscription has not processed yet.
+// A Policy decides what happens if a subscription falls more than [Retain] messages behind.
 type Policy = engine.Policy
 
 // The policies.
 const (
-	Drop       Policy = engine.Drop       // the subscription skips the removed messages; the default
+	Keep       Policy = engine.Keep       // the topic keeps the messages until the subscription has them; the default
+	Drop       Policy = engine.Drop       // the subscription skips the oldest messages
 	Disconnect Policy = engine.Disconnect // the subscription ends
-	Block      Policy = engine.Block      // the message is not removed: Publish waits for the subscription
+	Block      Policy = engine.Block      // Publish waits for the subscription
 )
 
 // WithPolicy sets the policy of the subscription; [Block] needs [Lanes] or

@@ -4,10 +4,8 @@ import (
 	"maps"
 	"math"
 	"slices"
-	"sync"
 	"time"
 
-	"github.com/eventbroker/eventbroker/broker/holder"
 	"github.com/eventbroker/eventbroker/broker/pubsub/engine"
 )
 
@@ -40,24 +38,8 @@ func (b *Broker) allWorkers() []*worker {
 	return slices.Collect(maps.Keys(b.workers))
 }
 
-// workers has the workers of all brokers: holder.Thread => *worker.
-var workers sync.Map
-
-func init() {
-	holder.Register(func(thread holder.Thread) []holder.Hold {
-		if w, found := workers.Load(thread); found {
-			if d := w.(*worker).call.delivery.Load(); d != nil {
-				return []holder.Hold{d.Hold()}
-			}
-		}
-		return nil
-	})
-}
-
 func (w *worker) run() {
-	thread := holder.Current()
-	workers.Store(thread, w)
-	defer workers.Delete(thread)
+	defer w.call.register()()
 	defer func() {
 		if !w.ends { // a handler called Goexit
 			w.broker.startAnother(w.source)

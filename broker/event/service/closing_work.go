@@ -7,11 +7,11 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/holder"
+	"github.com/eventbroker/eventbroker/broker/internal/grace"
 )
 
 // lastWork is the work of a closing. Some of it is *owed*: the first attempts of the records that were sent before the
-// closing, or by the handlers of such records. The rest, such as retries and the records of a thread that goes on
-// sending, may never end. So it gets only as much time as the owed work has taken, but at least leastGrace.
+// closing, or by the handlers of such records. Package grace limits the time for the rest.
 //
 // That time also lets a short back-off end. Otherwise one failure would drop the rest of its key or its batch.
 //
@@ -45,13 +45,6 @@ type groupOffset struct {
 	offset       int64
 }
 
-const (
-	leastGrace = time.Second
-
-	// A closing polls, so that handling a record pays nothing for it.
-	shortestPoll = 100 * time.Microsecond
-)
-
 func newLastWork(c Closing, closer holder.Thread) *lastWork {
 	b := c.services[0].group.Broker
 	return &lastWork{
@@ -67,29 +60,28 @@ func newLastWork(c Closing, closer holder.Thread) *lastWork {
 }
 
 func (w *lastWork) await(ctx context.Context) {
-	began := time.Now()
-	var owedFor, checkedAt time.Duration
+	clock := grace.Start()
+	var checkedAt time.Duration
 	var lastEnds []int64
 	for ctx.Err() == nil && slices.ContainsFunc(w.services, (*Service).Running) {
-		hasWork, isOwed, ends := w.look(owedFor + max(owedFor, leastGrace) - time.Since(began))
+		hasWork, isOwed, ends := w.look(clock.Left())
 		// A handler may have sent to a topic and finished, both after the look at that topic.
 		if !hasWork && slices.Equal(ends, lastEnds) {
 			return
 		}
 		lastEnds = ends
-		elapsed := time.Since(began)
 		if isOwed {
-			owedFor = elapsed
+			clock.NoteOwed()
 		}
-		if grace := max(owedFor, leastGrace); elapsed > owedFor+grace && !w.liftCutOffs(grace/2) {
+		if clock.Left() < 0 && !w.liftCutOffs(clock.Quiet()) {
 			return
 		}
-		if elapsed >= checkedAt+stallInterval {
+		if elapsed := clock.Elapsed(); elapsed >= checkedAt+stallInterval {
 			checkedAt = elapsed
 			w.stalls.check()
 		}
 		if hasWork {
-			sleep(ctx, min(max(elapsed/64, shortestPoll), stallInterval))
+			sleep(ctx, clock.Poll())
 		}
 	}
 }

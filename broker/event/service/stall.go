@@ -68,6 +68,23 @@ func (w *RoomWait) Begin(thread holder.Thread) (end func()) {
 	}
 }
 
+// AwaitStall returns true when the wait is stalled, and false if it ends first. The records of the thread closer make
+// no room, because it waits for the handler.
+func (w *RoomWait) AwaitStall(closer holder.Thread) bool {
+	watch := stallWatch{caller: closer}
+	for checks := 0; checks < stallChecks; {
+		select {
+		case <-w.Done:
+			return false
+		case <-time.After(stallInterval):
+		}
+		if checks++; watch.getsRoom(w, nil) {
+			checks = 0
+		}
+	}
+	return true
+}
+
 func (w *RoomWait) isInTopicOf(g Group) bool {
 	return w.Topic == g.Topic && w.HomeID == g.HomeID && (w.HomeID != 0 || w.Broker == g.Broker)
 }

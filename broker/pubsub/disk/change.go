@@ -16,8 +16,8 @@ type kind byte
 const (
 	topicFrame   kind = 1 + iota // offset of the first message, retain, name
 	messageFrame                 // offset, how many of the earliest messages it removes, payload
-	// cursor, next, attempts, lost, again, retries; the number of added dead letters, and for each its ID, offset,
-	// attempts, payload and error; the number of dropped dead letters, and their IDs
+	// cursor, next, attempts, lost, again, retries, 1 if it holds messages; the number of added dead letters, and for
+	// each its ID, offset, attempts, payload and error; the number of dropped dead letters, and their IDs
 	saveFrame
 	forgetFrame // cursor
 	jumpFrame   // no change, and without a topic; see [jump]
@@ -86,7 +86,8 @@ func (c *change) appendBody(b []byte) []byte {
 	}
 	p := c.progress
 	b = appendCursor(b, c.cursor)
-	b = appendNumbers(b, p.Next, int64(p.Attempts), p.Lost, p.Again, int64(p.Retries), int64(len(c.add)))
+	b = appendFlag(appendNumbers(b, p.Next, int64(p.Attempts), p.Lost, p.Again, int64(p.Retries)), p.Holds)
+	b = appendNumbers(b, int64(len(c.add)))
 	for _, l := range c.add {
 		b = appendText(appendText(appendNumbers(b, l.ID, l.Offset, int64(l.Attempts)), l.Payload), l.Error)
 	}
@@ -104,11 +105,15 @@ func appendText(b []byte, text string) []byte {
 	return append(appendNumbers(b, int64(len(text))), text...)
 }
 
-func appendCursor(b []byte, id engine.CursorID) []byte {
-	if id.Group {
-		return appendText(append(b, 1), id.Name)
+func appendFlag(b []byte, flag bool) []byte {
+	if flag {
+		return append(b, 1)
 	}
-	return appendText(append(b, 0), id.Name)
+	return append(b, 0)
+}
+
+func appendCursor(b []byte, id engine.CursorID) []byte {
+	return appendText(appendFlag(b, id.Group), id.Name)
 }
 
 var errMalformed = errors.New("it is malformed")
@@ -128,6 +133,7 @@ func decodeChange(body []byte) (change, error) {
 		c.cursor = d.cursor()
 		c.progress = engine.Progress{
 			Next: d.number(), Attempts: int(d.number()), Lost: d.number(), Again: d.number(), Retries: int(d.number()),
+			Holds: d.number() == 1,
 		}
 		for range d.count() {
 			c.add = append(c.add, engine.DeadLetter{

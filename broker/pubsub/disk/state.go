@@ -97,8 +97,10 @@ func (s *state) growth(c *change) (bytes int64) {
 	if cursor == nil {
 		return bytes + cursorOverhead + int64(len(c.cursor.Name))
 	}
-	if len(cursor.Letters) > 0 && slices.Contains(c.drop, cursor.Letters[0].ID) { // the engine drops no other
-		bytes -= deadLetterSize(c.cursor, cursor.Letters[0])
+	if len(c.drop) > 0 { // the first one is enough, because the engine drops more only if it adds none
+		if i, exists := findDeadLetter(cursor.Letters, c.drop[0]); exists {
+			bytes -= deadLetterSize(c.cursor, cursor.Letters[i])
+		}
 	}
 	return bytes
 }
@@ -154,9 +156,25 @@ func (s *state) save(t *topicState, c *change) {
 		}
 		cursor.Letters = slices.Insert(cursor.Letters, i, l)
 	}
-	for _, id := range c.drop {
-		s.drop(cursor, id)
+	if len(c.drop) == 1 {
+		s.drop(cursor, c.drop[0])
+	} else if len(c.drop) > 1 {
+		s.dropMany(cursor, c.drop)
 	}
+}
+
+// dropMany removes the dead letters with one copy of the list.
+func (s *state) dropMany(cursor *engine.KeptCursor, ids []int64) {
+	ids = slices.Sorted(slices.Values(ids))
+	var kept []engine.DeadLetter
+	for _, l := range cursor.Letters {
+		if _, isDropped := slices.BinarySearch(ids, l.ID); isDropped {
+			s.size -= deadLetterSize(cursor.ID, l)
+		} else {
+			kept = append(kept, l)
+		}
+	}
+	cursor.Letters = kept
 }
 
 // drop removes a dead letter if it exists.

@@ -30,6 +30,12 @@ func (c *calls) end() {
 	c.finish()
 }
 
+func (c *calls) areRunning() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.running > 0
+}
+
 // endAfter logs, and then ends a call, so that the line precedes the return of Close. The wait has a limit, because the
 // logger may call Close, or need a lock that the caller of Close holds.
 func (c *calls) endAfter(log func()) {

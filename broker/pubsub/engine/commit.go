@@ -9,14 +9,6 @@ package engine
 // end returns the offset of the next publish.
 func (t *topic) end() int64 { return t.log.Next() + int64(t.pending.Len()) }
 
-// earliest returns the offset of the first message that is left when the pending messages are in the log.
-func (t *topic) earliest() int64 {
-	if t.retain == 0 {
-		return t.log.Base()
-	}
-	return t.log.Base() + int64(min(max(t.log.Len()+t.pending.Len()-t.retain, 0), t.pending.Len()))
-}
-
 // noteChange follows a change that the call must commit.
 func (t *topic) noteChange() {
 	if t.engine.commit != nil {

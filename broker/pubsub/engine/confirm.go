@@ -23,7 +23,7 @@ func (d *Delivery) confirm(room int) (next *Delivery, isEnded, stays bool, err e
 		return nil, false, d.ignoreOutcome(), nil
 	}
 	isExpiring := d.timeout != nil && !d.timeout.Stop() // its timer waits for the lock, and would fail the next message
-	mayGoOn := !isExpiring && !t.closed && d.keepsThread()
+	mayGoOn := !isExpiring && !t.closed && !d.isGivenBack && d.keepsThread()
 	if !mayGoOn || !d.stepForward(room) {
 		d.turnContinues, _, err = t.settle(d, result{outcome: Confirmed})
 		if !mayGoOn || err != nil || !d.moveOn(room) {
@@ -44,7 +44,7 @@ func (d *Delivery) isInPool() bool { return d.queue != nil && d.queue == d.topic
 // each message, so that a backlog delays only its own subscription (PS-11).
 func (d *Delivery) keepsThread() bool {
 	if d.walk != nil {
-		return !d.walk.ended
+		return !d.walk.ended && d.walk.finish == nil // a finish decides on each message
 	}
 	return !d.isInPool() || d.queue.isEmpty()
 }
@@ -56,16 +56,20 @@ func (d *Delivery) stepForward(room int) bool {
 	isInPlace := d.deadLetterID == noDeadLetter && d.seeks == c.seeks && !c.hasRedelivery()
 	isAlone := c.members.Len() == 1 && c.turn == d.to
 	next := d.Offset + 1
-	if !isInPlace || !isAlone || t.engine.options.Journal != nil || !t.log.Has(next) {
+	if !isInPlace || !isAlone || t.engine.options.Journal != nil || next >= t.log.Next() || next < c.firstKept() {
 		return false
 	}
 	payload := *t.log.At(next)
 	if len(t.name)+len(payload) > room {
 		return false
 	}
-	c.progress.Next = next
-	c.progress.Attempts = 0
-	c.backoff = 0
+	if t.retain > 0 {
+		t.setProgress(c, c.changeToMove(next).progress)
+	} else { // only saves time
+		c.progress.Next = next
+		c.progress.Attempts = 0
+	}
+	c.endFailures()
 	t.wakePublishers()
 	d.Offset = next
 	d.Payload = payload

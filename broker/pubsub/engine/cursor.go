@@ -2,6 +2,7 @@ package engine
 
 import (
 	"container/list"
+	"slices"
 	"sort"
 	"strings"
 	"time"
@@ -31,9 +32,14 @@ type cursor struct {
 	idleIndex  int           // its index in the topic's idle list plus 1; 0 if it is not there
 	backoff    time.Duration // duration of the last back-off; 0 after a confirmation (PS-11)
 	retryTimer *time.Timer   // ends the back-off; nil if there is none
+	retryAt    time.Time     // when retryTimer fires
+
+	place       int // in the topic's roster, if it has members
+	holderIndex int // in the topic's holders, if it holds messages
 
 	failures failureLog
 	drops    dropLog
+	last     lastWork
 }
 
 // noDeadLetter is the deadLetterID of a delivery that comes from the log.
@@ -59,15 +65,30 @@ func (c *cursor) nextMessage() (offset int64, payload string) {
 	return c.progress.Next, *c.topic.log.At(c.progress.Next)
 }
 
+// nextPosition returns the offset of the next message, and its ID if it is a dead letter.
+func (c *cursor) nextPosition() (offset, deadLetterID int64) {
+	if c.hasRedelivery() {
+		return c.deadLetters[0].Offset, c.deadLetters[0].ID
+	}
+	return c.progress.Next, noDeadLetter
+}
+
+func (c *cursor) nextAttempt() int {
+	if c.hasRedelivery() {
+		return c.progress.Retries + 1
+	}
+	return c.progress.Attempts + 1
+}
+
 // nextSize returns the bytes of the topic's name and of the next payload.
 func (c *cursor) nextSize() int {
 	_, payload := c.nextMessage()
 	return len(c.topic.name) + len(payload)
 }
 
-// isBehind reports whether the cursor's next message has been removed, so that its policy applies (PS-13).
+// isBehind reports whether the next message is no longer kept for the cursor, so that its policy applies (PS-13).
 func (c *cursor) isBehind() bool {
-	return c.hasMembers() && !c.hasRedelivery() && c.progress.Next < c.topic.log.Base()
+	return c.hasMembers() && !c.hasRedelivery() && c.progress.Next < c.firstKept()
 }
 
 // isReady reports whether the cursor has a message that fits into room, and needs no policy first.
@@ -82,12 +103,8 @@ func (c *cursor) begin(d *Delivery) {
 	d.Tag = c.turn.tag
 	d.seeks = c.seeks
 	d.Offset, d.Payload = c.nextMessage()
-	d.Attempt = c.progress.Attempts + 1
-	d.deadLetterID = noDeadLetter
-	if c.hasRedelivery() {
-		d.Attempt = c.progress.Retries + 1
-		d.deadLetterID = c.deadLetters[0].ID
-	}
+	_, d.deadLetterID = c.nextPosition()
+	d.Attempt = c.nextAttempt()
 	c.busy = true
 	c.running = d
 }
@@ -97,7 +114,7 @@ func (c *cursor) begin(d *Delivery) {
 type change struct {
 	progress Progress
 	add      []DeadLetter
-	drop     []int64
+	drop     []int64 // IDs of the first dead letter, or of the last ones
 }
 
 // changeAfter returns the change that the outcome of a delivery causes, and whether
@@ -145,10 +162,16 @@ func (c *cursor) advance(ch *change, d *Delivery) {
 }
 
 func (c *cursor) apply(ch change) {
-	c.progress = ch.progress
-	for range ch.drop { // always the first dead letter
+	c.topic.setProgress(c, ch.progress)
+	switch {
+	case len(ch.drop) == 0:
+	case len(ch.drop) == len(c.deadLetters):
+		c.deadLetters = nil
+	case ch.drop[0] == c.deadLetters[0].ID:
 		c.deadLetters[0] = DeadLetter{} // releases the payload
 		c.deadLetters = c.deadLetters[1:]
+	default:
+		c.deadLetters = slices.Clone(c.deadLetters[:len(c.deadLetters)-len(ch.drop)])
 	}
 	for _, l := range ch.add {
 		c.deadLetters = append(c.deadLetters, l)
@@ -161,6 +184,14 @@ func (c *cursor) apply(ch change) {
 func (c *cursor) notRedelivering() []DeadLetter {
 	first := sort.Search(len(c.deadLetters), func(i int) bool { return c.deadLetters[i].ID > c.progress.Again })
 	return c.deadLetters[first:]
+}
+
+// endFailures follows a confirmation (PS-11).
+func (c *cursor) endFailures() {
+	if c.backoff != 0 {
+		c.backoff = 0
+		c.last.hasRecovered = c.topic.engine.finish.Load() != nil
+	}
 }
 
 // changeToSkip returns the change that skips removed messages (PS-13).

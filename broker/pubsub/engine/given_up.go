@@ -44,13 +44,12 @@ func (c *cursor) countBefore(offset int64) int {
 // describeLostRetry returns the warning for a failed or omitted call whose message will not come again, or nil.
 // The message has not become a dead letter.
 func (c *cursor) describeLostRetry(d *Delivery) *notice.Entry {
-	e := c.topic.engine
 	switch {
 	case c.removed:
 		return c.describeGivenUp("unsubscribe", 1, 0)
 	case d.deadLetterID == noDeadLetter && d.Offset < c.progress.Next:
 		return c.describeGivenUp("seek", 1, 0)
-	case c.topic.closed && e.hasWorkers() && e.options.Journal == nil:
+	case c.topic.closed && c.topic.engine.options.Journal == nil:
 		return c.describeGivenUp("close", 1, 0)
 	}
 	return nil

@@ -15,9 +15,16 @@ import (
 func (e *Engine) WaitIdle(ctx context.Context) error {
 	for {
 		over := ctx.Err() // before the check, so that the last check comes after the end
-		var left backlog
-		if err := e.atOneInstant(func() { left = e.backlog() }); err != nil || len(left.done) == 0 {
-			return err
+		left := e.backlog()
+		_, isAnyDue := e.due.next(0)
+		switch {
+		case e.Closed():
+			return broker.ErrClosed
+		case len(left.done) > 0:
+		case isAnyDue: // a topic has got a message after the look at it
+			continue
+		default:
+			return nil
 		}
 		if errors.Is(over, context.DeadlineExceeded) {
 			over = ctxerr.Add(ctx, broker.ErrTimedOut)
@@ -37,11 +44,11 @@ func (e *Engine) WaitIdle(ctx context.Context) error {
 	}
 }
 
-// ReportUnhandled returns the messages that Close has lost, or would lose now, although lanes or a
-// pool should have handled them. It reports lost messages only once.
+// ReportUnhandled returns the messages that Close has lost, or would lose now. It reports lost messages
+// only once.
 func (e *Engine) ReportUnhandled() notice.Unhandled {
 	unhandled := notice.Unhandled{}
-	if !e.hasWorkers() || e.options.Journal != nil {
+	if e.options.Journal != nil {
 		return unhandled
 	}
 	err := e.atOneInstant(func() {
@@ -60,7 +67,10 @@ func (e *Engine) ReportUnhandled() notice.Unhandled {
 
 // countWaiting adds the topic's waiting messages to unhandled. The caller holds the lock.
 func (t *topic) countWaiting(unhandled notice.Unhandled) {
-	for _, c := range t.activeCursors() {
+	if !t.isDue {
+		return
+	}
+	for _, c := range t.currentRoster().cursors {
 		if n := c.waiting(); n > 0 {
 			unhandled[t.name+"/"+c.firstMember().name] = n
 		}
@@ -84,22 +94,16 @@ type backlog struct {
 }
 
 func (e *Engine) backlog() (left backlog) {
-	for _, t := range e.order {
-		for _, c := range t.activeCursors() {
-			n := c.unsettled()
-			if n == 0 {
-				continue
-			}
-			if len(left.done) == 0 {
-				left.topic = t.name
-				left.name = c.firstMember().name
-				left.messages = n
-			}
-			if c.done == nil {
-				c.done = make(chan struct{})
-			}
-			left.done = append(left.done, c.done)
+	for c := range e.unsettledCursors() {
+		if len(left.done) == 0 {
+			left.topic = c.topic.name
+			left.name = c.firstMember().name
+			left.messages = c.unsettled()
 		}
+		if c.done == nil {
+			c.done = make(chan struct{})
+		}
+		left.done = append(left.done, c.done)
 	}
 	return left
 }
@@ -125,8 +129,10 @@ func (c *cursor) unsettled() int {
 	if !c.hasMembers() {
 		return 0
 	}
-	log := &c.topic.log
-	n := int(max(log.Next()-max(c.progress.Next, log.Base()), 0)) + len(c.deadLetters) - len(c.notRedelivering())
+	n := int(max(c.topic.log.Next()-max(c.progress.Next, c.firstKept()), 0))
+	if c.hasRedelivery() {
+		n += len(c.deadLetters) - len(c.notRedelivering())
+	}
 	if n == 0 && c.running != nil { // a seek has skipped the message
 		return 1
 	}

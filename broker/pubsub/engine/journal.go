@@ -55,6 +55,8 @@ type Progress struct {
 	// attempts of the first of them since its redelivery began.
 	Again   int64
 	Retries int
+
+	Holds bool // whether the topic keeps the messages from Next on, beyond its Retain
 }
 
 // A DeadLetter is a message that failed in every attempt. [Progress] says whether it is

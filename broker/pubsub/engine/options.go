@@ -30,15 +30,16 @@ const (
 	Pool                          // a fixed number of workers for all subscriptions
 )
 
-// A Policy decides what happens if the topic has removed messages that a
-// subscription has not processed yet.
+// A Policy decides what happens if a subscription's next message is no longer among the last messages that its topic
+// retains.
 type Policy int
 
 // The policies.
 const (
-	Drop       Policy = iota // the subscription skips and counts the removed messages
+	Keep       Policy = iota // the topic keeps the messages until the subscription has processed them
+	Drop                     // the subscription skips and counts the oldest messages
 	Disconnect               // the subscription ends, and its Status has the reason
-	Block                    // the message is not removed: publishers wait for the subscription
+	Block                    // publishers wait for the subscription
 )
 
 // An Outcome is the result of a handler.
@@ -66,13 +67,12 @@ type Options struct {
 	BlockTimeout   time.Duration
 	MaxPayload     int
 	Binary         bool
-	KafkaLimits    bool
 	Journal        Journal
 }
 
 // TopicOptions are the options of a topic. The zero value has the defaults.
 type TopicOptions struct {
-	Retain int // keep only the last n messages; 0 keeps all
+	Retain int // keep the last n messages, and those that a subscription holds; 0 keeps all
 }
 
 // SubscribeOptions are the options of a subscription. The zero value has the
@@ -108,7 +108,7 @@ func (o *Options) check() error {
 }
 
 func (o *Options) limits() (broker.Limits, error) {
-	return broker.NewLimits(broker.Options{MaxPayload: o.MaxPayload, Binary: o.Binary, KafkaLimits: o.KafkaLimits})
+	return broker.NewLimits(broker.Options{MaxPayload: o.MaxPayload, Binary: o.Binary}.Widened())
 }
 
 func (o *Options) checkPool() error {
@@ -139,7 +139,7 @@ func (o SubscribeOptions) check(dispatcher Dispatcher, limits broker.Limits) err
 			return err
 		}
 	}
-	if err := checkChoice("policy", int(o.Policy), "drop", "disconnect", "block"); err != nil {
+	if err := checkChoice("policy", int(o.Policy), "keep", "drop", "disconnect", "block"); err != nil {
 		return err
 	}
 	if o.Group != nil && o.Filtered {

@@ -20,6 +20,8 @@ type queue struct {
 	running int             // calls that have neither ended nor timed out
 	lost    int             // threads whose call has timed out and still runs (PS-11)
 	threads int             // threads that the host has
+
+	isInterrupted bool // the next take returns nothing
 }
 
 func newQueue(limit int, standby bool) *queue {
@@ -57,7 +59,7 @@ func (q *queue) putBack(c *cursor) {
 // false if the queue is closed.
 func (q *queue) take(p *waitLimit) (c *cursor, open bool) {
 	for {
-		c, open, woken := q.tryTake(p.limit > 0)
+		c, open, woken := q.tryTake(p.limit > 0, true)
 		if woken == nil {
 			return c, open
 		}
@@ -70,11 +72,16 @@ func (q *queue) take(p *waitLimit) (c *cursor, open bool) {
 }
 
 // tryTake returns a cursor. Without one, a caller that waits gets a channel that is closed when there may be one.
-func (q *queue) tryTake(waits bool) (c *cursor, open bool, woken chan struct{}) {
+func (q *queue) tryTake(waits, isInterruptible bool) (c *cursor, open bool, woken chan struct{}) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	if q.closed {
 		return nil, false, nil
+	}
+	if q.isInterrupted && isInterruptible {
+		q.isInterrupted = false
+		q.wake() // this thread may have been woken for a cursor
+		return nil, true, nil
 	}
 	if q.ready.Len() > 0 && q.running < q.limit {
 		c = *q.ready.At(q.ready.Base())
@@ -88,6 +95,16 @@ func (q *queue) tryTake(waits bool) (c *cursor, open bool, woken chan struct{}) 
 		q.idle = append(q.idle, woken)
 	}
 	return nil, true, woken
+}
+
+func (q *queue) interrupt() {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	if last := len(q.idle) - 1; last >= 0 && !q.isInterrupted {
+		close(q.idle[last])
+		q.idle = q.idle[:last]
+	}
+	q.isInterrupted = true
 }
 
 func (q *queue) isEmpty() bool {

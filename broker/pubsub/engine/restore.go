@@ -28,6 +28,7 @@ func (e *Engine) load() error {
 		for _, c := range k.Cursors {
 			t.restore(c)
 		}
+		t.trim() // the journal removes released messages only with the next message
 		e.add(t)
 	}
 	if deferrer, ok := e.journal.(SyncDeferrer); ok {
@@ -39,32 +40,21 @@ func (e *Engine) load() error {
 // checkLimits returns an error if a broker with other options has stored what this one cannot
 // return. Longer payloads are no problem.
 func (e *Engine) checkLimits(k *KeptTopic) error {
-	names := []string{k.Name}
 	payloads := slices.Clone(k.Payloads)
 	for _, c := range k.Cursors {
-		names = append(names, c.ID.Name)
 		for _, deadLetter := range c.Letters {
 			payloads = append(payloads, deadLetter.Payload)
 		}
 	}
-	for _, name := range names {
-		if e.limits.CheckName("name", name) != nil {
-			return optionError("kafka_limits", k.Name, "the name "+strconv.Quote(name))
-		}
-	}
 	for _, payload := range payloads {
 		if e.limits.CheckText("payload", payload) != nil {
-			return optionError("binary", k.Name, "payloads that are not UTF-8")
+			return &broker.ArgumentError{
+				Argument: "binary",
+				Reason:   "must be set, because the topic " + strconv.Quote(k.Name) + " has payloads that are not UTF-8",
+			}
 		}
 	}
 	return nil
-}
-
-func optionError(option, topic, reason string) error {
-	return &broker.ArgumentError{
-		Argument: option,
-		Reason:   "must be set, because the topic " + strconv.Quote(topic) + " has " + reason,
-	}
 }
 
 // A conflict is a topic that has other options than a call of CreateTopic has asked for.
@@ -104,6 +94,9 @@ func (t *topic) restore(k KeptCursor) {
 		c.lastID = max(c.lastID, k.Letters[last].ID)
 	}
 	t.cursors[k.ID] = c
+	if t.retain > 0 {
+		t.holders.update(c, Progress{}, c.progress)
+	}
 }
 
 // State returns what a [Journal] stores: the topics in the order of their creation, with

@@ -13,7 +13,8 @@ const (
 // the idle list otherwise. Without workers it does nothing, because a drain
 // finds the cursor itself.
 func (t *topic) wake(c *cursor) {
-	if !t.engine.hasWorkers() || t.closed || !c.hasMembers() || c.busy || c.queued != nil || c.retryTimer != nil {
+	isTaken := c.busy || c.queued != nil || c.retryTimer != nil || c.last.isStalled
+	if !t.engine.hasWorkers() || t.closed || !c.hasMembers() || isTaken {
 		return
 	}
 	if c.hasMessage() {
@@ -79,6 +80,7 @@ func (t *topic) backOff(c *cursor) {
 		return
 	}
 	c.backoff = min(max(2*c.backoff, shortestBackoff), longestBackoff)
+	c.retryAt = time.Now().Add(c.backoff)
 	var timer *time.Timer
 	timer = time.AfterFunc(c.backoff, func() {
 		t.mu.Lock()
@@ -100,14 +102,5 @@ func (t *topic) stopBackoff(c *cursor) {
 	if c.retryTimer != nil {
 		c.retryTimer.Stop()
 		c.retryTimer = nil
-	}
-}
-
-// resumeAll resumes all cursors that have members (PS-11).
-func (t *topic) resumeAll() {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	for s := range subscriptions(&t.subs) {
-		t.resume(s.cursor)
 	}
 }

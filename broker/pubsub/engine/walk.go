@@ -6,11 +6,17 @@ import "github.com/eventbroker/eventbroker/broker"
 // messages one at a time. Only one goroutine may use it, but any may settle its
 // deliveries.
 type Walk struct {
-	topics  []*topic  // the current topic and the remaining ones
-	cursors []*cursor // the current cursor and the remaining ones of the current topic
-	fresh   bool      // whether cursors must still be set for the current topic
-	last    *Delivery
-	ended   bool // guarded by the lock of the last delivery's topic
+	engine *Engine
+	finish *finish  // nil unless the walk is a part of closing
+	topics []*topic // those that existed when the walk began
+
+	nextTopic int     // the place in topics from which the walk looks for a due topic
+	topic     *topic  // the current one; nil between topics
+	roster    *roster // of the current topic, as it was when the walk arrived; nil before that
+	place     int     // of the current cursor in roster
+
+	last  *Delivery // of the current cursor, or nil
+	ended bool      // guarded by the lock of the last delivery's topic
 }
 
 // Next returns the next delivery, or nil at the end of the walk. The previous
@@ -22,43 +28,60 @@ func (w *Walk) Next(room int) (*Delivery, error) {
 	if w.last != nil && !w.last.Settled() {
 		return nil, &broker.ArgumentError{Argument: "walk", Reason: "has a delivery that is not settled"}
 	}
-	for {
+	for !w.ended && (w.topic != nil || w.advance()) {
 		d, err := w.offer(room)
 		if d != nil || err != nil {
 			return d, err
 		}
-		if !w.advance() {
-			return nil, nil
-		}
+		w.topic, w.roster = nil, nil
 	}
+	if !w.ended && w.nextTopic < len(w.topics) && w.engine.Closed() { // the idle topics were not asked
+		return nil, broker.ErrClosed
+	}
+	w.nextTopic = len(w.topics)
+	return nil, nil
+}
+
+// advance moves to the next due topic, and reports whether there is any.
+func (w *Walk) advance() bool {
+	if w.nextTopic == len(w.topics) {
+		return false
+	}
+	place, found := w.engine.due.next(w.nextTopic)
+	if !found || place >= len(w.topics) {
+		return false
+	}
+	w.topic, w.nextTopic = w.topics[place], place+1
+	return true
 }
 
 // offer returns the next delivery of the current topic, or nil at its end.
 func (w *Walk) offer(room int) (*Delivery, error) {
-	if w.ended || len(w.topics) == 0 {
-		return nil, nil
-	}
-	t := w.topics[0]
+	t := w.topic
 	if err := t.lock(); err != nil {
 		return nil, err
 	}
 	defer t.unlockAndLog()
-	if w.fresh {
-		w.fresh = false
-		w.cursors = t.activeCursors()
+	if w.roster == nil {
+		w.roster, w.place = t.currentRoster(), 0
 	}
-	for len(w.cursors) > 0 {
-		d, err := w.offerFrom(t, w.cursors[0], room)
+	for {
+		if w.last == nil {
+			w.place = t.nextUnsettled(w.roster, w.place)
+		}
+		if w.place >= len(w.roster.cursors) {
+			return nil, nil
+		}
+		d, err := w.offerFrom(t, w.roster.cursors[w.place], room)
 		if d != nil || isRoomError(err) {
 			return d, err
 		}
 		w.last = nil
-		w.cursors = w.cursors[1:]
+		w.place++
 		if err != nil {
 			return nil, err
 		}
 	}
-	return nil, nil
 }
 
 // offerFrom returns the next delivery of a cursor, or nil if another call or
@@ -70,10 +93,17 @@ func (w *Walk) offerFrom(t *topic, c *cursor, room int) (*Delivery, error) {
 	if isTurnOver || isUsedByOther {
 		return nil, nil
 	}
+	if w.finish != nil && !w.finish.admits(c) {
+		c.busy = false
+		return nil, nil
+	}
 	d, err := t.offer(c, room)
 	if d == nil {
 		c.busy = mine && isRoomError(err) // the walk keeps the cursor until there is room
 		return nil, err
+	}
+	if w.finish != nil {
+		c.countOffer(d)
 	}
 	d.walk = w
 	w.last = d
@@ -83,30 +113,22 @@ func (w *Walk) offerFrom(t *topic, c *cursor, room int) (*Delivery, error) {
 // moveOn reuses the confirmed delivery for the walk's next message in the current topic. If that message is not ready,
 // it changes nothing and returns false.
 func (w *Walk) moveOn(room int) bool {
-	for i, c := range w.cursors {
-		isUsedByOther := i > 0 && c.busy
+	cursors := w.roster.cursors
+	for place := w.place; place < len(cursors); place = w.roster.next(place + 1) {
+		c := cursors[place]
+		isUsedByOther := place > w.place && c.busy
 		if isUsedByOther || !c.hasMessage() {
 			continue
 		}
 		if !c.isReady(room) {
 			return false
 		}
-		w.cursors[0].busy = false
-		w.cursors = w.cursors[i:]
+		cursors[w.place].busy = false
+		w.place = place
 		c.begin(w.last)
 		return true
 	}
 	return false
-}
-
-// advance moves to the next topic.
-func (w *Walk) advance() bool {
-	if w.ended || len(w.topics) == 0 {
-		return false
-	}
-	w.topics = w.topics[1:]
-	w.fresh = true
-	return true
 }
 
 // End stops the walk. Its last delivery can still be settled. Calling End twice,

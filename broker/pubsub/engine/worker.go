@@ -17,6 +17,9 @@ type Worker struct {
 // Threads returns how many threads the host must start at the beginning.
 func (w *Worker) Threads() int { return w.queue.minThreads() }
 
+// Interrupt makes one call of [Worker.Next] return nil at once, now or later. An [Ender] may call it.
+func (w *Worker) Interrupt() { w.queue.interrupt() }
+
 // Next waits for a delivery, and returns nil if none comes before the timeout.
 // It fails with [broker.ErrClosed] if the engine is closed or the subscription
 // of the lane has ended, and with a [RoomError] if the topic and the payload
@@ -48,7 +51,7 @@ func (w *Worker) Next(timeout time.Duration, room int) (*Delivery, error) {
 // nil. Then Next reports that the room is too small, which a host must learn: otherwise the message would wait as long
 // as other subscriptions have messages.
 func (w *Worker) takeReady(room int) *Delivery {
-	c, _, _ := w.queue.tryTake(false)
+	c, _, _ := w.queue.tryTake(false, false)
 	if c == nil {
 		return nil
 	}

@@ -66,7 +66,6 @@ class MessageOptions(Structure):
         ("size", c_int64),
         ("max_payload", c_int64),
         ("binary", c_int64),
-        ("kafka_limits", c_int64),
         ("max_bytes", c_int64),
     )
 
@@ -86,7 +85,6 @@ class PubsubOptions(Structure):
         ("path_len", c_int64),
         ("sync", c_int64),
         ("binary", c_int64),
-        ("kafka_limits", c_int64),
     )
 
 
@@ -214,7 +212,6 @@ class ConnectOptions(Structure):
         ("size", c_int64),
         ("max_payload", c_int64),
         ("binary", c_int64),
-        ("kafka_limits", c_int64),
         ("timeout", c_int64),
         ("lease", c_int64),
         ("credentials", c_char_p),

@@ -1,0 +1,166 @@
+package engine
+
+import "math"
+
+// A topic with the option Retain has two kinds of messages: its last ones, which are for every cursor, and earlier ones
+// that a cursor with the policy Keep *holds* (PS-13). No result depends on what other cursors hold, so the topic may
+// remove those messages at any time after they are released.
+
+// holders has the cursors of a topic that hold messages, and finds the lowest of their positions. It searches only
+// when no holder is left at the last result. That happens at most once for each message, and each holder gets that
+// message anyway.
+type holders struct {
+	cursors []*cursor
+	floor   int64 // no holder is before this offset
+	atFloor int   // how many holders are at floor
+}
+
+// update follows a change of the cursor's progress.
+func (h *holders) update(c *cursor, from, to Progress) {
+	if from.Holds && from.Next == h.floor {
+		h.atFloor--
+	}
+	if to.Holds {
+		h.count(to.Next)
+	}
+	switch {
+	case to.Holds && !from.Holds:
+		c.holderIndex = len(h.cursors)
+		h.cursors = append(h.cursors, c)
+	case from.Holds && !to.Holds:
+		last := len(h.cursors) - 1
+		h.cursors[c.holderIndex] = h.cursors[last]
+		h.cursors[last].holderIndex = c.holderIndex
+		h.cursors[last] = nil
+		h.cursors = h.cursors[:last]
+	}
+}
+
+func (h *holders) count(position int64) {
+	if position < h.floor {
+		h.floor, h.atFloor = position, 0
+	}
+	if position == h.floor {
+		h.atFloor++
+	}
+}
+
+// limit returns the offset, or the lowest position of a holder if that is lower.
+func (h *holders) limit(offset int64) int64 {
+	if offset > h.floor && h.atFloor == 0 {
+		h.floor = math.MaxInt64
+		for _, c := range h.cursors {
+			h.count(c.progress.Next)
+		}
+	}
+	return min(offset, h.floor)
+}
+
+// setProgress changes the progress of a cursor, and removes the messages that it has released.
+func (t *topic) setProgress(c *cursor, p Progress) {
+	from := c.progress
+	c.progress = p
+	if t.retain > 0 {
+		t.holders.update(c, from, p)
+		t.trim()
+	}
+}
+
+// trim removes the messages that are neither among the last ones nor held.
+func (t *topic) trim() {
+	if t.retain == 0 || t.log.Len() <= t.retain {
+		return
+	}
+	for first := t.firstNeeded(t.log.Next()); t.log.Base() < first; {
+		t.log.TrimFront()
+		t.log.Shrink()
+	}
+}
+
+// firstNeeded returns the offset of the first message that the topic needs when its log has this end.
+func (t *topic) firstNeeded(end int64) int64 {
+	return max(t.log.Base(), t.holders.limit(t.firstRetained(end)))
+}
+
+// firstRetained returns the offset of the first of the last messages when the log has this end.
+func (t *topic) firstRetained(end int64) int64 {
+	if t.retain == 0 {
+		return t.log.Base()
+	}
+	return max(t.log.Base(), end-int64(t.retain))
+}
+
+// earliest returns the offset of the first message that is for every cursor, when the pending messages are in the log.
+func (t *topic) earliest() int64 { return t.firstRetained(t.end()) }
+
+func (t *topic) full() bool { return t.retain > 0 && t.log.Len()+t.pending.Len() >= t.retain }
+
+// firstKept returns the offset of the first message of the log that the cursor can get.
+func (c *cursor) firstKept() int64 {
+	if c.progress.Holds {
+		return c.topic.log.Base()
+	}
+	return c.topic.firstRetained(c.topic.log.Next())
+}
+
+// lowestSeek returns the lowest offset that a seek of the cursor accepts.
+func (c *cursor) lowestSeek() int64 {
+	t := c.topic
+	if c.progress.Holds {
+		return max(t.log.Base(), min(t.earliest(), c.progress.Next))
+	}
+	return t.earliest()
+}
+
+// setHolds makes the cursor hold messages, or release them. A cursor that begins to hold them first skips those that
+// are not for every cursor. They may be gone, and the journal may have dropped them.
+func (t *topic) setHolds(c *cursor, holds bool) error {
+	if c.progress.Holds == holds {
+		return nil
+	}
+	ch := change{progress: c.progress}
+	skipped := 0
+	if holds && c.progress.Next < t.earliest() {
+		ch = c.changeToSkip(t.earliest())
+		skipped = c.countBefore(t.earliest())
+	}
+	ch.progress.Holds = holds
+	if err := t.save(c, ch); err != nil {
+		return err
+	}
+	t.noteChange()
+	if skipped > 0 {
+		t.logDrop(c, skipped)
+	}
+	return nil
+}
+
+// applyPolicy applies the policy if the cursor's next message is no longer kept for it.
+func (t *topic) applyPolicy(c *cursor) error {
+	switch {
+	case !c.isBehind():
+		return nil
+	case c.policy == Disconnect:
+		return t.disconnect(c)
+	}
+	skipped := c.countBefore(c.firstKept())
+	if err := t.save(c, c.changeToSkip(c.firstKept())); err != nil {
+		return err
+	}
+	t.logDrop(c, skipped)
+	return nil
+}
+
+// disconnect removes a cursor, even a group's cursor, with its subscriptions.
+func (t *topic) disconnect(c *cursor) error {
+	reason := disconnectReason(c.progress.Next, c.firstKept())
+	if err := t.removeCursor(c, "disconnect"); err != nil {
+		return err
+	}
+	for c.hasMembers() {
+		s := c.firstMember()
+		t.removeSubscription(s)
+		t.reasons.add(s.name, reason)
+	}
+	return nil
+}
