@@ -203,6 +203,18 @@ cases:
       - {call: [drain], returns: 3}
       - {call: [calls_of, t, B], returns: [[0, a, 2], [1, b, 1], [2, c, 1]]}
 
+  - id: pubsub-keep-skips-while-a-call-is-running
+    spec: [PS-14, PS-13, PS-09]
+    why: the call of a member that has left must not move the group back to the messages that it has lost
+    new: []
+    steps:
+      - {call: [create_topic, t, {retain: 1}], returns: true}
+      - {call: [subscribe, t, A, [{do: [[unsubscribe, t, A], [publish, t, b], [publish, t, c], [subscribe, t, B, [], {group: g}]]}], {group: g}], returns: null}
+      - {call: [publish, t, a], returns: 0}
+      - {call: [drain], returns: 2}
+      - {call: [calls_of, t, B], returns: [[2, c, 1]]}
+      - {call: [status, t, B], returns: {subscribed: true, offset: 3, attempts: 0, lost: 2, disconnected: false}}
+
   - id: pubsub-keep-ends-with-the-members-of-a-group
     spec: [PS-14, PS-13]
     why: a next member with drop gets only the last messages, and skips at its first delivery

@@ -133,10 +133,12 @@ func earliestKept(t *PubSubTopic) int64 {
 func hasPolicyKeep(_ *PubSubTopic, c *PubSubCursor) bool { return c.Policy == Keep }
 
 // resume skips the messages that a group has lost while it had no members, because keep holds only what the topic
-// still has. The other policies apply at the next delivery (PS-14).
+// still has. A call of a member that has left may still run, and must not move the cursor back, so the skip counts as
+// a seek. The other policies apply at the next delivery (PS-09, PS-14).
 func resume(p *PubSub, t *PubSubTopic, c *PubSubCursor) {
 	if earliest := p.Rules.Earliest(t); c.Policy == Keep && c.Next < earliest {
 		p.Rules.Drop(c, earliest)
+		c.Seeks++
 	}
 }
 

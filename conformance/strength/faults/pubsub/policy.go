@@ -74,6 +74,15 @@ var policies = []fault{
 			}
 		},
 	}, {
+		What: "A running call moves its group back after a new member with keep has skipped its message.",
+		Rules: func(r *rules) {
+			r.Resume = func(p *model.PubSub, t *topic, c *cursor) {
+				seeks := c.Seeks
+				correct.Resume(p, t, c)
+				c.Seeks = seeks
+			}
+		},
+	}, {
 		What: "A second member with keep makes its group skip the messages that it holds.",
 		Around: faults.After(func(p *model.PubSub, c call, result any) any {
 			correct.Resume(p, topicOf(p, c), subscriptionOf(p, c).Cursor)
