@@ -58,13 +58,14 @@ func (r *record) of(topic, name string) ([]received, error) {
 }
 
 // handler returns a handler that applies the first rule that matches, and confirms if
-// there is none. It ignores errors of the calls in a rule.
-func (r *record) handler(call func(op string, args []any), name string, rules []rule) pubsub.Handler {
+// there is none. It ignores errors of the calls in a rule. Once the case is over, it only
+// confirms, because Close delivers the messages that wait.
+func (r *record) handler(over context.Context, call func(op string, args []any), name string, rules []rule) pubsub.Handler {
 	used := make([]int, len(rules)) // needs no lock, because a subscription runs one call at a time (PS-10)
 	return func(_ context.Context, m pubsub.Message) error {
 		r.add(m, name)
 		for i, rule := range rules {
-			if !rule.acts(m.Payload, used[i]) {
+			if over.Err() != nil || !rule.acts(m.Payload, used[i]) {
 				continue
 			}
 			used[i]++
@@ -72,7 +73,9 @@ func (r *record) handler(call func(op string, args []any), name string, rules []
 				opAndArgs := c.([]any)
 				call(opAndArgs[0].(string), opAndArgs[1:])
 			}
-			return rule.end()
+			if over.Err() == nil { // the end of the case opens the gates
+				return rule.end()
+			}
 		}
 		return nil
 	}

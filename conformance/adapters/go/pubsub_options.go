@@ -1,6 +1,7 @@
 package main
 
 import (
+	"context"
 	"slices"
 	"time"
 
@@ -12,7 +13,7 @@ type pubsubOptions struct {
 	Workers, MaxPayload int
 	BlockTimeout        time.Duration
 	MaxAttempts         *int // 0 for no limit
-	Binary, KafkaLimits bool
+	Binary              bool
 }
 
 type topicOptions struct{ Retain int }
@@ -24,7 +25,7 @@ type subscribeOptions struct {
 
 func (o pubsubOptions) native() pubsub.Options {
 	options := pubsub.Options{
-		Workers: o.Workers, MaxPayload: o.MaxPayload, BlockTimeout: o.BlockTimeout, Binary: o.Binary, KafkaLimits: o.KafkaLimits,
+		Workers: o.Workers, MaxPayload: o.MaxPayload, BlockTimeout: o.BlockTimeout, Binary: o.Binary,
 	}
 	options.Dispatcher = choose(o.Dispatcher, []string{"synchronous", "lanes", "pool"}, pubsub.Synchronous, pubsub.Lanes, pubsub.Pool)
 	if o.MaxAttempts != nil {
@@ -36,20 +37,20 @@ func (o pubsubOptions) native() pubsub.Options {
 	return options
 }
 
-// native returns the options. Their filter first passes each message to observe.
-func (o subscribeOptions) native(observe func(pubsub.Message)) (with []pubsub.SubscribeOption) {
+// native returns the options. Their filter first passes each message to observe, and lets all pass once the case is over.
+func (o subscribeOptions) native(over context.Context, observe func(pubsub.Message)) (with []pubsub.SubscribeOption) {
 	if o.Group != nil {
 		with = append(with, pubsub.InGroup(*o.Group))
 	}
 	if o.Filter != nil {
 		with = append(with, pubsub.Where(func(m pubsub.Message) bool {
 			observe(m)
-			return o.Filter.lets(m)
+			return over.Err() != nil || o.Filter.lets(m)
 		}))
 	}
 	if o.Policy != nil {
-		words := []string{"drop", "disconnect", "block"}
-		with = append(with, pubsub.WithPolicy(choose(o.Policy, words, pubsub.Drop, pubsub.Disconnect, pubsub.Block)))
+		words := []string{"keep", "drop", "disconnect", "block"}
+		with = append(with, pubsub.WithPolicy(choose(o.Policy, words, pubsub.Keep, pubsub.Drop, pubsub.Disconnect, pubsub.Block)))
 	}
 	return with
 }
