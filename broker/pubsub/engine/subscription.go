@@ -22,11 +22,11 @@ type Subscription struct {
 type Ender interface{ End() }
 
 func (s *Subscription) close() {
+	if e, ok := s.tag.(Ender); ok { // first, because the thread of the lane may ask what has ended
+		e.End()
+	}
 	if s.lane != nil {
 		s.lane.close()
-	}
-	if e, ok := s.tag.(Ender); ok {
-		e.End()
 	}
 }
 
