@@ -40,6 +40,7 @@ FEATURES = (
     "cancel_keeping_id",
     "end_delay",
     "redeliver",
+    "discard",
     "status",
     "binary",
     "kafka_limits",

@@ -1,11 +1,10 @@
-"""The log of a case: what the binding writes to its logger, and its warning at close.
+"""The log of a case: what the binding writes to its logger.
 
-Any other warning, and any exception that no caller gets, ends the adapter. A user would see them.
+Any warning, and any exception that no caller gets, ends the adapter. A user would see them.
 """
 
 import logging
 import os
-import re
 import sys
 import threading
 import time
@@ -68,12 +67,9 @@ class Collector(logging.Handler):
         entries.append(record.getMessage())
 
 
-def keep_warning(message: Warning | str, *_: object, **__: object) -> None:
-    """Add the entry that the warning of PubSub.close has in parentheses."""
-    found = re.match(r"closed before handlers got all messages \((.*)\)", str(message))
-    if found is None:
-        abort(message if isinstance(message, Warning) else Warning(message))
-    entries.append(found[1])
+def abort_on_warning(message: Warning | str, *_: object, **__: object) -> NoReturn:
+    """End the adapter; the signature is that of warnings.showwarning."""
+    abort(message if isinstance(message, Warning) else Warning(message))
 
 
 def abort(error: BaseException | None) -> NoReturn:
@@ -84,6 +80,6 @@ def abort(error: BaseException | None) -> NoReturn:
 
 logging.getLogger("eventbroker").addHandler(Collector())
 warnings.simplefilter("always")
-warnings.showwarning = keep_warning
+warnings.showwarning = abort_on_warning
 threading.excepthook = lambda lost: abort(lost.exc_value)
 sys.unraisablehook = lambda lost: abort(lost.exc_value)
