@@ -205,7 +205,7 @@ cases:
 
   - id: pubsub-keep-skips-while-a-call-is-running
     spec: [PS-14, PS-13, PS-09]
-    why: the call of a member that has left must not move the group back to the messages that it has lost
+    why: the call of a member that has left must not move the group back, and its message is not lost
     new: []
     steps:
       - {call: [create_topic, t, {retain: 1}], returns: true}
@@ -213,7 +213,7 @@ cases:
       - {call: [publish, t, a], returns: 0}
       - {call: [drain], returns: 2}
       - {call: [calls_of, t, B], returns: [[2, c, 1]]}
-      - {call: [status, t, B], returns: {subscribed: true, offset: 3, attempts: 0, lost: 2, disconnected: false}}
+      - {call: [status, t, B], returns: {subscribed: true, offset: 3, attempts: 0, lost: 1, disconnected: false}}
 
   - id: pubsub-keep-ends-with-the-members-of-a-group
     spec: [PS-14, PS-13]

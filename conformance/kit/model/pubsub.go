@@ -49,6 +49,7 @@ type PubSubCursor struct {
 	Turn    int                   // index of the member that gets the next message (PS-14)
 	Seeks   int                   // number of seeks, so that a call notices one (PS-09)
 	Busy    bool                  // a drain is working on it (PS-10)
+	Running *PubSubDelivery       // the call of a filter or handler that has not returned, or nil
 }
 
 // A PubSubLetter is a message that failed on its last attempt.

@@ -83,7 +83,10 @@ func (p *PubSub) turn(t *PubSubTopic, c *PubSubCursor) int64 {
 		if d == nil {
 			break
 		}
-		end := p.settle(d, p.offer(d))
+		c.Running = d
+		outcome := p.offer(d)
+		c.Running = nil
+		end := p.settle(d, outcome)
 		if p.Rules.Counts(d, end) {
 			confirmed++
 		}

@@ -133,13 +133,20 @@ func earliestKept(t *PubSubTopic) int64 {
 func hasPolicyKeep(_ *PubSubTopic, c *PubSubCursor) bool { return c.Policy == Keep }
 
 // resume skips the messages that a group has lost while it had no members, because keep holds only what the topic
-// still has. A call of a member that has left may still run, and must not move the cursor back, so the skip counts as
-// a seek. The other policies apply at the next delivery (PS-09, PS-14).
+// still has. The other policies apply at the next delivery (PS-14).
+//
+// A call of a member that has left may still run. Its message is not lost, and its result must not move the cursor
+// back, so the skip counts as a seek (PS-09).
 func resume(p *PubSub, t *PubSubTopic, c *PubSubCursor) {
-	if earliest := p.Rules.Earliest(t); c.Policy == Keep && c.Next < earliest {
-		p.Rules.Drop(c, earliest)
-		c.Seeks++
+	earliest := p.Rules.Earliest(t)
+	if c.Policy != Keep || c.Next >= earliest {
+		return
 	}
+	if d := c.Running; d != nil && d.Letter == nil && c.Next <= d.Offset && d.Offset < earliest {
+		c.Lost--
+	}
+	p.Rules.Drop(c, earliest)
+	c.Seeks++
 }
 
 // isHeldUp reports whether the topic is full and a subscription with the policy block

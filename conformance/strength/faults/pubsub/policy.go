@@ -83,6 +83,14 @@ var policies = []fault{
 			}
 		},
 	}, {
+		What: "A new member with keep counts the message of a running call as lost.",
+		Rules: func(r *rules) {
+			r.Resume = func(p *model.PubSub, t *topic, c *cursor) {
+				c.Running = nil
+				correct.Resume(p, t, c)
+			}
+		},
+	}, {
 		What: "A second member with keep makes its group skip the messages that it holds.",
 		Around: faults.After(func(p *model.PubSub, c call, result any) any {
 			correct.Resume(p, topicOf(p, c), subscriptionOf(p, c).Cursor)
