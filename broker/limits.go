@@ -15,8 +15,8 @@ const (
 	RecordBytes       = 32      // what the option MaxBytes counts for a record beside its content
 )
 
-// Options are the limits of a broker. The zero value has the defaults of the event broker's constructor. eventbroker.At,
-// the message broker and pub-sub have their own options, with higher defaults.
+// Options are the limits of a broker. The zero value has the defaults of the event broker's constructor.
+// eventbroker.At, the message broker and pub-sub have their own options, with higher defaults.
 type Options struct {
 	// MaxPayload is the maximum length of a payload in bytes, from 1 through
 	// 1,048,576. The default, 0, means 1,024.

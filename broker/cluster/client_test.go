@@ -35,8 +35,9 @@ func compareWithModel(t *testing.T, w *world, afterCall func() error, systems ..
 		"event": func(limit int, o broker.Options) (*event.Broker, error) {
 			return Connect(t.Context(), &fakeTransport{world: w}, limit, Options{Options: o})
 		},
-		"message": func(limit int, o broker.Options) (*message.Broker, error) {
-			return ConnectMessage(t.Context(), &fakeTransport{world: w}, limit, Options{Options: o})
+		"message": func(limit int, o message.Options) (*message.Broker, error) {
+			limits := broker.Options{MaxPayload: o.MaxPayload, Binary: o.Binary, MaxBytes: o.MaxBytes}
+			return ConnectMessage(t.Context(), &fakeTransport{world: w}, limit, Options{Options: limits})
 		},
 	}
 	for _, system := range systems {
@@ -242,7 +243,7 @@ func TestConnectExisting(t *testing.T) {
 		}
 		require.NoError(t, must(ConnectMessage(t.Context(), c, 7, Options{})).Close())
 		m := must(ConnectExistingMessage(t.Context(), c, Options{}))
-		assert.Equal(t, broker.Options{MaxPayload: broker.DefaultMaxPayload}, m.Options())
+		assert.Equal(t, message.Options{MaxPayload: broker.MaxMaxPayload}, m.Options())
 
 		require.NoError(t, Reset(t.Context(), c))
 		require.NoError(t, must(ConnectMessage(t.Context(), c, 8, Options{})).Close())

@@ -34,6 +34,22 @@ func TestNewValidatesArguments(t *testing.T) {
 	}
 }
 
+func TestNewHasTheWidestLimits(t *testing.T) {
+	b, err := New(1, Options{})
+	require.NoError(t, err)
+	assert.Equal(t, Options{MaxPayload: 1 << 20}, b.Options())
+	name := strings.Repeat("a.", 124) + "a"
+	_, err = b.CreateTopic(name)
+	require.NoError(t, err)
+	_, err = b.Publish(name, strings.Repeat("x", 1<<20))
+	require.NoError(t, err)
+	d, _, err := b.Poll(name, name)
+	require.NoError(t, err)
+	assert.Len(t, d.Payload, 1<<20)
+	_, err = b.CreateTopic(name + "a")
+	assert.EqualError(t, err, "invalid argument: topic: is 250 bytes long; a name has 1 to 249 bytes")
+}
+
 // Each call has one invalid argument, which the error must name.
 func TestErrorsNameTheArgument(t *testing.T) {
 	b := brokerWith(t, 1, "payload")
@@ -50,7 +66,7 @@ func TestErrorsNameTheArgument(t *testing.T) {
 			return err
 		}},
 		{"payload", func() error {
-			_, err := b.Publish("t", strings.Repeat("x", 1025))
+			_, err := b.Publish("t", strings.Repeat("x", 1<<20+1))
 			return err
 		}},
 		{"group", func() error {

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/codec/codectest"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
@@ -23,7 +24,7 @@ func TestReleasedLayout(t *testing.T) {
 func TestLevels_ANewOperationIsRefusedAtAnOlderLevel(t *testing.T) {
 	defer func(known codec.Operations) { operations = known }(operations)
 	operations = codec.Operations{2: {"create_topic"}}
-	m, err := NewMachine(1, Options{})
+	m, err := NewMachine(1, broker.Options{})
 	require.NoError(t, err)
 	c := call{Op: "create_topic", Topic: "t"}
 	assert.NotNil(t, m.Apply(1, time.Time{}, 1, codec.Level(1).Append(nil, c)).Error)

@@ -3,6 +3,8 @@ package message
 import (
 	"cmp"
 	"context"
+	"errors"
+	"strings"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
@@ -35,7 +37,7 @@ func NewRemote(client remote.Client, limits broker.Limits) *Broker {
 }
 
 // callCluster makes a call in the cluster.
-func callCluster[Value any](b *Broker, c call) (none Value, err error) {
+func callCluster[Value any](b *Broker, c call) (value Value, err error) {
 	b.mu.RLock()
 	if b.topics == nil {
 		err = broker.ErrClosed
@@ -43,10 +45,30 @@ func callCluster[Value any](b *Broker, c call) (none Value, err error) {
 	b.mu.RUnlock()
 	err = cmp.Or(err, remote.CheckLength(&b.limits, "topic", c.Topic), remote.CheckLength(&b.limits, "group", c.Group),
 		b.limits.CheckPayload(c.Payload))
-	if err != nil {
-		return none, err
+	if err == nil {
+		value, err = remote.Call[Value](context.Background(), b.remote, &c, false)
 	}
-	return remote.Call[Value](context.Background(), b.remote, &c, false)
+	if err != nil && !b.limits.KafkaLimits {
+		err = explainOldLimits(err)
+	}
+	return value, err
+}
+
+// explainOldLimits replaces the advice to set an option, for a broker that a version up to 0.6.0 has created. No option
+// changes its limits. The client does that, because all versions of a replica must return the same error.
+func explainOldLimits(err error) error {
+	invalid, _ := errors.AsType[*broker.ArgumentError](err)
+	if invalid == nil {
+		return err
+	}
+	reason := strings.NewReplacer(
+		"with the option kafka_limits", "in a new broker", "the option max_payload", "this broker's max_payload",
+	).Replace(invalid.Reason)
+	if reason == invalid.Reason {
+		return err
+	}
+	return &broker.ArgumentError{Argument: invalid.Argument, Reason: reason +
+		"; this broker keeps the limits with which it was created, so use a cluster of another name for higher ones"}
 }
 
 // A stateMachine is a [remote.Machine]. No call waits, and a client holds nothing, because every poll

@@ -100,8 +100,8 @@ func ConnectExisting(ctx context.Context, url, name string, o Options) (b *event
 	return b, err
 }
 
-// ConnectMessage is [Connect] for the message broker. It ignores KafkaLimits, and a MaxPayload of 0 accepts the limit of
-// the broker that exists. For a new broker, it means 1 MiB.
+// ConnectMessage is [Connect] for the message broker. It ignores KafkaLimits, and a MaxPayload of 0 accepts the limit
+// of the broker that exists. For a new broker, it means 1 MiB.
 func ConnectMessage(ctx context.Context, url, name string, maxAttempts int, o Options) (b *message.Broker, err error) {
 	err = withTransport(ctx, url, name, o, func(ctx context.Context, t cluster.Transport) error {
 		b, err = cluster.ConnectMessage(ctx, t, maxAttempts, o.cluster())

@@ -1,12 +1,14 @@
 package natscluster
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"log/slog"
 	"net"
 	"runtime"
+	"strings"
 	"testing"
 	"time"
 
@@ -128,6 +130,30 @@ func TestConnect_WithoutServer(t *testing.T) {
 		reason = refused.Error()
 	}
 	assert.EqualError(t, err, "unreachable: cannot connect to a NATS server at 127.0.0.1:1: "+reason)
+}
+
+// The second client asks for the default first, and then for the limit of the broker that exists.
+func TestConnectMessage_TakesTheMaxPayloadOfTheBroker(t *testing.T) {
+	url := servers(t, 1, "").URL()
+	startReplica(t, url, ReplicaOptions{})
+	for _, first := range []int{0, 1024} {
+		for _, maxPayload := range []int{first, 0} {
+			o := Options{MaxPayload: maxPayload, Timeout: testTimeout}
+			b, err := ConnectMessage(t.Context(), url, "orders", 3, o)
+			require.NoError(t, err)
+			_, err = b.CreateTopic("user.created")
+			require.NoError(t, err)
+			payload := strings.Repeat("x", cmp.Or(first, 1<<20))
+			assert.Equal(t, len(payload), b.Options().MaxPayload)
+			_, err = b.Publish("user.created", payload)
+			require.NoError(t, err)
+			d, _, err := b.Poll("user.created", "g")
+			require.NoError(t, err)
+			assert.Len(t, d.Payload, len(payload))
+			require.NoError(t, b.Close())
+		}
+		require.NoError(t, Reset(t.Context(), url, "orders", Security{}))
+	}
 }
 
 func TestReset_DeletesTheMessageBroker(t *testing.T) {

@@ -117,6 +117,11 @@ func compareSettings(wanted, has protocol.Settings, limit string) error {
 	return nil
 }
 
+// CompareLimits returns an error for the first difference.
+func CompareLimits(wanted, has broker.Limits) error {
+	return compareSettings(protocol.Settings{Limits: wanted}, protocol.Settings{Limits: has}, "")
+}
+
 // CheckArguments returns an error unless a broker can be created with these arguments.
 func CheckArguments(system string, limit int, o broker.Options) error {
 	_, err := systems[system].newMachine(limit, o)
