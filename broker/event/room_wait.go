@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -39,13 +40,18 @@ func (t *Topic) watchWait(ctx context.Context, s queuedSender, timeout time.Dura
 	}
 	// The C interface reuses the memory of the name.
 	w := &roomWait{queuedSender: s, broker: t.broker, topic: strings.Clone(t.name)}
-	w.follow(holder.Of(ctx))
+	w.follow(holder.Of(ctx), holder.In(ctx)...)
 	return w
 }
 
-// follow makes a stop end the wait if the thread runs a handler.
-func (w *roomWait) follow(thread holder.Thread) {
+// follow makes a stop end the wait if the thread runs a handler, or if the send belongs to other handlers.
+func (w *roomWait) follow(thread holder.Thread, others ...holder.Hold) {
 	holds := holder.Find(thread)
+	for _, other := range others {
+		if !slices.ContainsFunc(holds, func(h holder.Hold) bool { return h.Delivery == other.Delivery }) {
+			holds = append(holds, other)
+		}
+	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if len(holds) == 0 || w.isOver {

@@ -383,6 +383,64 @@ func TestPubSubClose_EndsAWaitForRoom(t *testing.T) {
 	}
 }
 
+// Without a file, Close first delivers the waiting messages. So the send must notice that it is stalled (PS-22).
+func TestPubSubClose_EndsAStalledSend(t *testing.T) {
+	type way struct {
+		dispatcher            pubsub.Dispatcher
+		drains, passesContext bool
+		startsGoroutine       bool
+	}
+	for name, w := range map[string]way{
+		"synchronous":                 {},
+		"synchronous, with a context": {passesContext: true},
+		"in another's drain":          {drains: true, passesContext: true},
+		"lanes":                       {dispatcher: pubsub.Lanes},
+		"pool":                        {dispatcher: pubsub.Pool},
+		"in a handler's goroutine":    {dispatcher: pubsub.Pool, passesContext: true, startsGoroutine: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				p := openPipeline(t, "memory:", "memory:")
+				events := must(pubsub.New(pubsub.Options{Dispatcher: w.dispatcher, MaxAttempts: 1}))
+				must(events.CreateTopic("t"))
+				results, others := make(chan error, 2), make(chan string, 2)
+				require.NoError(t, events.Subscribe("t", "s", func(ctx context.Context, _ pubsub.Message) (err error) {
+					if !w.passesContext {
+						ctx = context.Background()
+					}
+					send := func() { _, err = p.mails.Send(ctx, "mails", "", untilRoom) }
+					if w.startsGoroutine {
+						var sender sync.WaitGroup
+						sender.Go(send)
+						sender.Wait()
+					} else {
+						send()
+					}
+					results <- err
+					return err
+				}))
+				require.NoError(t, events.Subscribe("t", "other", func(_ context.Context, m pubsub.Message) error {
+					others <- m.Payload
+					return nil
+				}))
+				must(events.Publish("t", "a"))
+				must(events.Publish("t", "b"))
+				if w.drains {
+					go func() { _, _ = events.Drain() }()
+				}
+				synctest.Wait()
+				began := time.Now()
+				require.NoError(t, events.Close())
+				assert.InDelta(t, 5, time.Since(began).Seconds(), 0.2)
+				require.Len(t, results, 1, "a stalled subscription gets no more messages")
+				assert.ErrorIs(t, <-results, broker.ErrFull)
+				assert.Len(t, others, 2)
+				p.checkUnchanged(t)
+			})
+		})
+	}
+}
+
 func TestSend_ThatHasWaitedKeepsNoBrokerInMemory(t *testing.T) {
 	b := must(event.New(1, event.Options{}))
 	must(b.Create("t", 1))

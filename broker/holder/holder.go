@@ -26,6 +26,18 @@ func Of(ctx context.Context) Thread {
 	return Current()
 }
 
+// HoldsKey is the key under which the context of a pub-sub handler has a func() []Hold that finds the handler. A drain
+// does not register its goroutine, because that takes longer than a delivery.
+type HoldsKey struct{}
+
+// In returns the handlers to which the context belongs.
+func In(ctx context.Context) []Hold {
+	if find, ok := ctx.Value(HoldsKey{}).(func() []Hold); ok {
+		return find()
+	}
+	return nil
+}
+
 // A Hold is a running handler.
 type Hold struct {
 	// Stopping ends when a stop begins to wait for the handler.

@@ -32,6 +32,29 @@ func BenchmarkDeliveryBesideIdleSubscribers(b *testing.B) {
 	}
 }
 
+// A publish and the wait for its delivery must cost the same with any number of idle topics.
+func BenchmarkWaitBesideIdleTopics(b *testing.B) {
+	for name, o := range dispatchers {
+		for _, n := range []int{1, 300, 3000} {
+			b.Run(fmt.Sprintf("%s/topics=%d", name, n), func(b *testing.B) {
+				s := newBenchBroker(b, o)
+				for i := range n {
+					s.subscribe(fmt.Sprint("t", i), "a")
+					s.publish(fmt.Sprint("t", i), 1)
+				}
+				for b.Loop() {
+					s.publish("t0", 1)
+					if s.drains {
+						s.drain()
+					} else if err := s.broker.WaitIdle(b.Context()); err != nil {
+						b.Fatal(err)
+					}
+				}
+			})
+		}
+	}
+}
+
 // A delivery must cost the same with any number of members in the group.
 func BenchmarkDeliveryBesideIdleMembers(b *testing.B) {
 	for _, n := range subscribers {

@@ -17,6 +17,7 @@ import (
 // Block.
 func openFull(t *testing.T, o Options) (*Broker, chan error) {
 	b := open(t, o, Retain(1))
+	t.Cleanup(func() { assert.NoError(t, closeAtOnce(b)) })
 	result := make(chan error)
 	record(t, b, "blocks", func(ctx context.Context, _ Message) error {
 		select {
@@ -62,7 +63,7 @@ func TestPublishWaitsUntilThereIsRoom_PS13(t *testing.T) {
 		"parked":       {free: func(_ *Broker, result chan error) { result <- errNo }},
 		"unsubscribed": {free: func(b *Broker, _ chan error) { _, _ = b.Unsubscribe("t", "blocks") }},
 		"sought":       {free: func(b *Broker, _ chan error) { _, _ = b.Seek("t", "blocks", 1) }},
-		"closed":       {free: func(b *Broker, _ chan error) { _ = b.Close() }, want: broker.ErrClosed},
+		"closed":       {free: func(b *Broker, _ chan error) { _ = closeAtOnce(b) }, want: broker.ErrClosed},
 	} {
 		t.Run(name, func(t *testing.T) {
 			withFakeClock(t, func(t *testing.T, o Options) {
@@ -87,6 +88,7 @@ func TestPublishWaitsUntilThereIsRoom_PS13(t *testing.T) {
 // Close wakes a waiting publisher even if no handler is running.
 func TestCloseWakesPublishers_PS13(t *testing.T) {
 	withFakeClock(t, func(t *testing.T, o Options) {
+		o.MaxAttempts, o.BlockTimeout = NoLimit, time.Hour
 		b := open(t, o, Retain(1))
 		record(t, b, "a", fail, WithPolicy(Block))
 		publish(t, b, "x")
@@ -97,8 +99,8 @@ func TestCloseWakesPublishers_PS13(t *testing.T) {
 			published <- err
 		}()
 		synctest.Wait()
-		began := time.Now()
 		require.NoError(t, b.Close())
+		began := time.Now()
 		require.ErrorIs(t, <-published, broker.ErrClosed)
 		require.Zero(t, time.Since(began))
 	})

@@ -109,6 +109,7 @@ func New(options Options) (*Broker, error) {
 	}
 	b := &Broker{engine: e, workers: map[*worker]struct{}{}}
 	b.ctx, b.cancel = context.WithCancel(context.Background())
+	e.SetDrainCheck(insideDrain)
 	if pool := e.Pool(); pool != nil {
 		b.mu.Lock()
 		defer b.mu.Unlock()
@@ -205,7 +206,7 @@ func (b *Broker) Subscribe(topic, name string, handler Handler, options ...Subsc
 	if handler == nil {
 		return b.refuseNil("handler")
 	}
-	s.ctx, s.cancel = context.WithCancel(b.ctx)
+	s.ctx, s.cancel = context.WithCancel(b.handlerContext(topic, name))
 	err := b.subscribe(topic, name, s, o)
 	if err != nil {
 		s.cancel()

@@ -43,6 +43,18 @@ func withFakeClock(t *testing.T, test func(*testing.T, Options)) {
 	}
 }
 
+// dispatchers has options with each dispatcher.
+var dispatchers = map[string]Options{"synchronous": {}, "lanes": {Dispatcher: Lanes}, "pool": {Dispatcher: Pool}}
+
+// withEachDispatcher runs the test with each of these options, in a synctest bubble.
+func withEachDispatcher(t *testing.T, test func(*testing.T, Options)) {
+	for name, options := range dispatchers {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) { test(t, options) })
+		})
+	}
+}
+
 // withRealClock runs the test with each of these options. It extends the
 // timeout, because any call may take a second on a busy machine.
 func withRealClock(t *testing.T, test func(*testing.T, Options)) {
@@ -76,6 +88,20 @@ func drain(t *testing.T, b *Broker) int {
 	confirmed, err := b.Drain()
 	require.NoError(t, err)
 	return confirmed
+}
+
+// deliverAll returns when no message is left, with any dispatcher.
+func deliverAll(t *testing.T, b *Broker) {
+	t.Helper()
+	drain(t, b)
+	require.NoError(t, b.WaitIdle(t.Context()))
+}
+
+// closeAtOnce closes a broker with workers as a handler would, without the waiting messages. Then it waits for the
+// running calls.
+func closeAtOnce(b *Broker) error {
+	b.finishAndClose(true)
+	return b.Close()
 }
 
 // A recorder is a handler that records its messages.
@@ -194,9 +220,9 @@ func TestErrorsNameTheArgument_PS16(t *testing.T) {
 		{"group", subscribe("t", "b", handler, InGroup(""))},
 		{"filter", subscribe("t", "b", handler, InGroup("g"), Where(func(Message) bool { return true }))},
 		{"policy", subscribe("t", "b", handler, WithPolicy(Block))},
-		{"policy", subscribe("t", "b", handler, WithPolicy(3))},
+		{"policy", subscribe("t", "b", handler, WithPolicy(4))},
 		{"payload", func() error {
-			_, err := b.Publish("t", strings.Repeat("x", 1025))
+			_, err := b.Publish("t", strings.Repeat("x", 1<<20+1))
 			return err
 		}},
 		{"payload", func() error {
@@ -272,7 +298,7 @@ func TestEveryCallFailsAfterClose(t *testing.T) {
 		b := open(t, dispatcher)
 		require.NoError(t, b.Close())
 		require.NoError(t, b.Close(), "closing twice is allowed")
-		errs := make([]error, 12)
+		errs := make([]error, 13)
 		_, errs[0] = b.CreateTopic("", Retain(-1))
 		errs[1] = b.Subscribe("", "", nil)
 		_, errs[2] = b.Unsubscribe("", "")
@@ -285,6 +311,7 @@ func TestEveryCallFailsAfterClose(t *testing.T) {
 		_, errs[9] = b.Redeliver("", "")
 		_, errs[10] = b.Status("", "")
 		errs[11] = b.WaitIdle(t.Context())
+		_, errs[12] = b.Discard("", "")
 		for i, err := range errs {
 			assert.ErrorIs(t, err, broker.ErrClosed, "call %d", i)
 		}

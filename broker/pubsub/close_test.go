@@ -36,9 +36,10 @@ func startClose(b *Broker) <-chan struct{} {
 	return done
 }
 
-func TestCloseWaitsForCalls_PS08(t *testing.T) {
-	for name, o := range map[string]Options{"synchronous": {}, "lanes": {Dispatcher: Lanes},
-		"pool": {Dispatcher: Pool}} {
+// With a journal, the waiting messages stay.
+func TestCloseWaitsForCalls_PS22(t *testing.T) {
+	for name, o := range dispatchers {
+		o.Journal = &faultyJournal{}
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				b := open(t, o)
@@ -81,7 +82,7 @@ func TestCloseDoesNotWaitForTimedOutCalls_PS11(t *testing.T) {
 		publish(t, b, "x")
 		<-begun
 		began := time.Now()
-		require.NoError(t, b.Close())
+		require.NoError(t, closeAtOnce(b))
 		require.Equal(t, time.Second, time.Since(began), "Close waits until the call times out")
 		close(release)
 		synctest.Wait()
@@ -103,7 +104,7 @@ func TestCloseLeavesNoGoroutine(t *testing.T) {
 		publish(t, b, "x")
 		_, err = b.Unsubscribe("t", "left")
 		require.NoError(t, err)
-		require.NoError(t, b.Close())
+		require.NoError(t, closeAtOnce(b))
 		require.Empty(t, b.allWorkers(), "Close waits until they have ended")
 		require.Eventually(t, func() bool { return goleak.Find(ignore) == nil }, 10*time.Minute, time.Millisecond,
 			"goleak itself waits half a second")
@@ -111,9 +112,10 @@ func TestCloseLeavesNoGoroutine(t *testing.T) {
 }
 
 // Several goroutines close the broker during calls of all kinds.
-func TestCloseDuringCalls_PS08(t *testing.T) {
+func TestCloseDuringCalls_PS22(t *testing.T) {
 	for range 50 {
 		for _, o := range []Options{{}, {Dispatcher: Lanes}, {Dispatcher: Pool, HandlerTimeout: time.Minute}} {
+			o.Journal = &faultyJournal{} // otherwise each Close would give the publishers a second
 			b := open(t, o)
 			var after sync.Map
 			record(t, b, "a", nil)

@@ -246,7 +246,7 @@ func randomCall(b *Broker, random *rand.Rand) {
 }
 
 func subscribeRandom(b *Broker, name string, random *rand.Rand) {
-	options := []SubscribeOption{WithPolicy(Policy(random.IntN(3)))}
+	options := []SubscribeOption{WithPolicy(Policy(random.IntN(4)))}
 	if random.IntN(2) == 0 {
 		options = append(options, InGroup("g"))
 	}

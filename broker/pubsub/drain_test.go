@@ -170,7 +170,7 @@ func TestGroupTakesTurns_PS14(t *testing.T) {
 
 func TestFallingBehind_PS13(t *testing.T) {
 	b := open(t, Options{}, Retain(2))
-	drops := record(t, b, "drops", failFirst("1", 1))
+	drops := record(t, b, "drops", failFirst("1", 1), WithPolicy(Drop))
 	ends := record(t, b, "ends", nil, WithPolicy(Disconnect))
 	publish(t, b, "1", "2", "3")
 	status, err := b.Status("t", "ends")

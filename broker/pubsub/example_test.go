@@ -148,25 +148,33 @@ func ExampleInGroup() {
 	// clerk-1 order-3
 }
 
-// If a topic keeps only its last messages, a subscription may lose some. It
-// continues with the earliest one that the topic has.
+// A topic removes old messages once its subscriptions have passed them. A subscription with the policy Drop gets only
+// the last ones.
 func ExampleRetain() {
 	b, _ := pubsub.New(pubsub.Options{})
 	defer b.Close()
 	b.CreateTopic("ticks", pubsub.Retain(2))
-	b.Subscribe("ticks", "screen", func(_ context.Context, m pubsub.Message) error {
-		fmt.Println(m.Payload)
-		return nil
-	}, pubsub.Where(func(m pubsub.Message) bool { return m.Payload != "tick-4" }))
-	for i := range 5 {
+	show := func(name string) pubsub.Handler {
+		return func(_ context.Context, m pubsub.Message) error {
+			fmt.Println(name, m.Payload)
+			return nil
+		}
+	}
+	b.Subscribe("ticks", "archive", show("archive"))
+	b.Subscribe("ticks", "screen", show("screen"), pubsub.WithPolicy(pubsub.Drop))
+	for i := range 3 {
 		b.Publish("ticks", fmt.Sprint("tick-", i))
 	}
 	b.Drain()
 	status, _ := b.Status("ticks", "screen")
 	fmt.Println(status.Lost, "lost")
 	// Output:
-	// tick-3
-	// 3 lost
+	// archive tick-0
+	// archive tick-1
+	// archive tick-2
+	// screen tick-1
+	// screen tick-2
+	// 1 lost
 }
 
 // With a journal, a subscription continues where it was before a restart.

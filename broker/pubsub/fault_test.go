@@ -58,13 +58,14 @@ func TestCallsFailWithTheJournal_PS15_PS16(t *testing.T) {
 	publish(t, b, "x", "y")
 	drain(t, b)
 	j.full.Store(true)
-	errs := make([]error, 6)
+	errs := make([]error, 7)
 	_, errs[0] = b.CreateTopic("u")
 	errs[1] = b.Subscribe("t", "b", (&recorder{}).handle)
 	_, errs[2] = b.Publish("t", "z")
 	_, errs[3] = b.Unsubscribe("t", "a")
 	_, errs[4] = b.Seek("t", "a", 0)
 	_, errs[5] = b.Redeliver("t", "a")
+	_, errs[6] = b.Discard("t", "a")
 	for i, err := range errs {
 		assert.ErrorIs(t, err, broker.ErrDiskFull, "call %d", i)
 	}
@@ -99,7 +100,7 @@ func TestDrainWithAFailingJournal_PS15(t *testing.T) {
 	j := &faultyJournal{}
 	b := open(t, Options{Journal: j}, Retain(1))
 	ends := record(t, b, "ends", nil, WithPolicy(Disconnect))
-	drops := record(t, b, "drops", nil)
+	drops := record(t, b, "drops", nil, WithPolicy(Drop))
 	publish(t, b, "x", "y")
 	good := record(t, b, "good", nil)
 	publish(t, b, "z")

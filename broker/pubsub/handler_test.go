@@ -194,8 +194,7 @@ func TestHandlerCallsTheBroker_PS03(t *testing.T) {
 }
 
 func TestHandlerUnsubscribesItself_PS08(t *testing.T) {
-	for name, o := range map[string]Options{"synchronous": {}, "lanes": {Dispatcher: Lanes},
-		"pool": {Dispatcher: Pool}} {
+	for name, o := range dispatchers {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				b := open(t, o)
@@ -221,7 +220,7 @@ func TestHandlerUnsubscribesItself_PS08(t *testing.T) {
 	}
 }
 
-func TestHandlerClosesTheBroker_PS08(t *testing.T) {
+func TestHandlerClosesTheBroker_PS22(t *testing.T) {
 	b := open(t, Options{})
 	closes := record(t, b, "closes", func(ctx context.Context, _ Message) error {
 		assert.NoError(t, b.Close(), "Close does not wait for its own handler")
@@ -238,7 +237,7 @@ func TestHandlerClosesTheBroker_PS08(t *testing.T) {
 	assert.ErrorIs(t, err, broker.ErrClosed)
 }
 
-func TestHandlerOfAWorkerClosesTheBroker_PS08(t *testing.T) {
+func TestHandlerOfAWorkerClosesTheBroker_PS22(t *testing.T) {
 	withFakeClock(t, func(t *testing.T, o Options) {
 		b := open(t, o)
 		published := make(chan struct{})
@@ -284,7 +283,7 @@ func TestContextIsDone_PS08_PS11(t *testing.T) {
 	}
 	for name, end := range map[string]func(*Broker){
 		"unsubscribe": func(b *Broker) { _, _ = b.Unsubscribe("t", "a") },
-		"close":       func(b *Broker) { _ = b.Close() },
+		"close":       func(b *Broker) { _ = closeAtOnce(b) },
 		"timeout":     func(*Broker) { time.Sleep(time.Second) },
 	} {
 		t.Run(name, func(t *testing.T) {

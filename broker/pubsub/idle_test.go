@@ -83,7 +83,7 @@ func waitIdle(t *testing.T, b *Broker) <-chan error {
 
 func TestCloseEndsWaitIdle_PS18(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		b := open(t, Options{})
+		b := open(t, Options{Journal: &faultyJournal{}})
 		record(t, b, "a", nil)
 		publish(t, b, "1")
 		idle := waitIdle(t, b)
@@ -130,7 +130,7 @@ func TestWaitIdleSaysWhatIsLeft_PS18(t *testing.T) {
 		{"audit", "timed out: t/billing has 3 messages, and there are more in 2 other subscriptions"},
 		{"late", "timed out: t/billing has 3 messages, and there are more in 3 other subscriptions"},
 	} {
-		record(t, b, test.name, nil)
+		record(t, b, test.name, nil, WithPolicy(Drop))
 		publish(t, b, "x")
 		err := b.WaitIdle(ctx)
 		require.EqualError(t, err, test.want+"; with the synchronous dispatcher, call drain")

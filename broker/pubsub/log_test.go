@@ -160,7 +160,7 @@ func TestLog_CloseWaitsForTheLineOfATimeoutButNotForEver_PS20(t *testing.T) {
 		publish(t, b, "x")
 		time.Sleep(time.Second / 2)
 		began := time.Now()
-		require.NoError(t, b.Close())
+		require.NoError(t, closeAtOnce(b))
 		assert.Equal(t, 10*time.Second+time.Second/2, time.Since(began))
 		assert.Contains(t, <-log, "the handler took longer than 1s")
 		release <- nil
@@ -188,7 +188,7 @@ func TestLog_CountsTheMessagesThatArePublishedDuringClose(t *testing.T) {
 						return
 					}
 					if published.Add(1) == 2000 {
-						assert.NoError(t, b.Close())
+						assert.NoError(t, closeAtOnce(b))
 					}
 				}
 			})
@@ -221,7 +221,7 @@ func TestLog_DoesNotCountAHandlerThatFailsBecauseOfClose(t *testing.T) {
 		require.NoError(t, err)
 	}
 	<-begun
-	require.NoError(t, b.Close())
+	require.NoError(t, closeAtOnce(b))
 	logged := strings.Join(log.take(), "\n")
 	assert.Contains(t, logged, " records=2 ")
 	assert.NotContains(t, logged, "then=retry")

@@ -45,7 +45,7 @@ func TestBackup_LongPayloads(t *testing.T) {
 	path := newPath(t)
 	copied := newPath(t)
 	payload := strings.Repeat("x", broker.MaxMaxPayload)
-	b := must(pubsub.New(pubsub.Options{Journal: open(t, path, disk.Options{}), MaxPayload: len(payload)}))
+	b := must(pubsub.New(pubsub.Options{Journal: open(t, path, disk.Options{})}))
 	must(b.CreateTopic("t"))
 	for many := 1; many < 4; many++ {
 		must(b.Publish("t", payload))
@@ -56,7 +56,7 @@ func TestBackup_LongPayloads(t *testing.T) {
 			require.Len(t, kept[0].Payloads, many, name)
 			require.NoError(t, j.Close())
 		}
-		b = must(pubsub.New(pubsub.Options{Journal: open(t, path, disk.Options{}), MaxPayload: len(payload)}))
+		b = must(pubsub.New(pubsub.Options{Journal: open(t, path, disk.Options{})}))
 	}
 	require.NoError(t, b.Close())
 }

@@ -169,26 +169,16 @@ func readBack(t *testing.T, b *pubsub.Broker, topic string, retain int64) []pubs
 	return messages
 }
 
-// A broker refuses a file whose names or payloads its options do not allow.
-func TestBroker_MissingOptions(t *testing.T) {
+// A broker refuses a file whose payloads its options do not allow.
+func TestBroker_MissingBinary(t *testing.T) {
 	path := newPath(t)
-	b, err := pubsub.New(pubsub.Options{Binary: true, KafkaLimits: true, Journal: open(t, path, disk.Options{})})
-	require.NoError(t, err)
-	_, err = b.CreateTopic("a.b")
-	require.NoError(t, err)
-	_, err = b.Publish("a.b", "\xff")
-	require.NoError(t, err)
+	b := must(pubsub.New(pubsub.Options{Binary: true, Journal: open(t, path, disk.Options{})}))
+	must(b.CreateTopic("a.b"))
+	must(b.Publish("a.b", "\xff"))
 	require.NoError(t, b.Close())
 
 	journal := open(t, path, disk.Options{})
-	for option, options := range map[string]pubsub.Options{
-		"kafka_limits": {Binary: true, Journal: journal},
-		"binary":       {KafkaLimits: true, Journal: journal},
-	} {
-		_, err := pubsub.New(options)
-		require.ErrorContains(t, err, "invalid argument: "+option)
-	}
-	b, err = pubsub.New(pubsub.Options{Binary: true, KafkaLimits: true, Journal: journal})
-	require.NoError(t, err)
-	require.NoError(t, b.Close())
+	_, err := pubsub.New(pubsub.Options{Journal: journal})
+	require.Equal(t, "binary", argumentOf(err))
+	require.NoError(t, must(pubsub.New(pubsub.Options{Binary: true, Journal: journal})).Close())
 }

@@ -122,11 +122,15 @@ func (m *memory) next(draw func(below int) int) call {
 	case 1, 2, 3:
 		add := m.deadLetters(draw)
 		drop := []int64{int64(draw(9))}
+		if len(add) == 0 { // as in a discard
+			drop = append(drop, 19-drop[0], 9)
+		}
 		progress := engine.Progress{
 			Next:     int64(draw(int(t.end) + 1)),
 			Attempts: draw(3),
 			Lost:     int64(draw(3)),
 			Again:    int64(draw(3)),
+			Holds:    len(add) == 1,
 		}
 		return call{"save", func(j engine.Journal) error { return j.Save(topic, cursor, progress, add, drop) }}
 	default:

@@ -102,7 +102,10 @@ func checkMessages(path string, past []event, file []byte) error {
 			return errors.New("a topic or a subscription is lost")
 		}
 		index := int(m.Offset - topics[i].Earliest)
-		isReplaced := index < 0 && m.Topic == short && len(topics[i].Payloads) == few
+		isHeld := slices.ContainsFunc(topics[i].Cursors, func(c engine.KeptCursor) bool {
+			return c.Progress.Next <= m.Offset
+		})
+		isReplaced := index < 0 && m.Topic == short && len(topics[i].Payloads) >= few && !isHeld
 		if !isReplaced && (index < 0 || index >= len(topics[i].Payloads) || topics[i].Payloads[index] != m.Payload) {
 			return fmt.Errorf("message %d of %s is lost", m.Offset, m.Topic)
 		}

@@ -77,7 +77,7 @@ func useConcurrently(t *testing.T, o Options) {
 	e.order = topics
 	e.closed = false
 	require.Equal(t, 1, j.closed)
-	assert.Empty(t, cmp.Diff(j.state(), e.state(), cmpopts.EquateEmpty()))
+	assert.Empty(t, cmp.Diff(withoutReleased(j.state()), e.state(), cmpopts.EquateEmpty()))
 }
 
 // A host starts the threads that call handlers, as a binding does.
@@ -116,7 +116,7 @@ func (h *host) serve(w *Worker, d *Delivery) bool {
 func (h *host) randomCall(random *rand.Rand) {
 	topic := []string{"t", "r", "u"}[random.IntN(3)]
 	name := []string{"a", "b", "c"}[random.IntN(3)]
-	switch random.IntN(10) {
+	switch random.IntN(11) {
 	case 0, 1:
 		h.subscribe(topic, name, random)
 	case 2:
@@ -132,11 +132,13 @@ func (h *host) randomCall(random *rand.Rand) {
 		_, _ = h.e.Seek(topic, name, max(0, s.Offset-1))
 	case 9:
 		_ = h.e.WaitIdle(ended)
+	case 10:
+		_, _ = h.e.Discard(topic, name)
 	}
 }
 
 func (h *host) subscribe(topic, name string, random *rand.Rand) {
-	o := SubscribeOptions{Policy: Policy(random.IntN(3))}
+	o := SubscribeOptions{Policy: Policy(random.IntN(4))}
 	if random.IntN(2) == 0 {
 		group := "g"
 		o.Group = &group

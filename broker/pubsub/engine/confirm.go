@@ -63,11 +63,10 @@ func (d *Delivery) stepForward(room int) bool {
 	if len(t.name)+len(payload) > room {
 		return false
 	}
-	if t.retain > 0 {
-		t.setProgress(c, c.changeToMove(next).progress)
-	} else { // only saves time
-		c.progress.Next = next
-		c.progress.Attempts = 0
+	c.progress.Next = next
+	c.progress.Attempts = 0
+	if d.Offset == t.holders.floor {
+		t.leaveFloor(c)
 	}
 	c.endFailures()
 	t.wakePublishers()

@@ -77,7 +77,7 @@ func (t *topic) markAll() {
 	if t.roster != nil {
 		t.roster.dueFrom = 0
 	}
-	if t.subs.Len() > 0 {
+	if !t.isDue || t.engine.finish.Load() != nil { // only saves time
 		t.markTopic()
 	}
 }
@@ -94,6 +94,9 @@ func (t *topic) mark(c *cursor) {
 }
 
 func (t *topic) markTopic() {
+	if t.subs.Len() == 0 {
+		return
+	}
 	if f := t.engine.finish.Load(); f != nil {
 		f.changes.Add(1)
 	}
@@ -132,8 +135,8 @@ func (t *topic) nextUnsettled(r *roster, from int) int {
 	return place
 }
 
-// unsettledCursors yields the cursors that have an unsettled message, in the order of a drain. The body of the loop runs
-// under the lock of the cursor's topic.
+// unsettledCursors yields the cursors that have an unsettled message, in the order of a drain. The body of the loop
+// runs under the lock of the cursor's topic.
 func (e *Engine) unsettledCursors() iter.Seq[*cursor] {
 	return func(yield func(*cursor) bool) {
 		topics := e.listTopics()

@@ -174,6 +174,31 @@ func TestEnder(t *testing.T) {
 	}
 }
 
+// A failingSyncs journal stores each change, but its commits fail after the first one.
+type failingSyncs struct {
+	memoryJournal
+	commits int
+}
+
+func (j *failingSyncs) DeferSyncs() (position func() int64, commit func(int64) error) {
+	return func() int64 { return 0 }, func(int64) error {
+		if j.commits++; j.commits > 1 {
+			return errDisk
+		}
+		return nil
+	}
+}
+
+// The host frees the handler of a Subscribe that fails, so End would free it twice.
+func TestEnderIsNotCalledIfSubscribeFails(t *testing.T) {
+	e := open(t, Options{Journal: &failingSyncs{}})
+	var tag ender
+	_, err := e.Subscribe("t", "a", &tag, SubscribeOptions{})
+	require.ErrorIs(t, err, errDisk)
+	e.Close()
+	require.Zero(t, int(tag))
+}
+
 type ender int
 
 func (e *ender) End() { *e++ }
@@ -181,13 +206,13 @@ func (e *ender) End() { *e++ }
 // If a thread stops waiting just when it is woken, another one is woken.
 func TestWakeUpIsNotLost(t *testing.T) {
 	q := newQueue(2, false)
-	_, _, first := q.tryTake(true)
-	_, _, second := q.tryTake(true)
+	_, _, first := q.tryTake(true, true)
+	_, _, second := q.tryTake(true, true)
 	q.push(&cursor{})
 	<-second
 	require.True(t, q.stopWaiting(second))
 	<-first
-	c, open, _ := q.tryTake(true)
+	c, open, _ := q.tryTake(true, true)
 	require.True(t, c != nil && open)
 }
 
@@ -210,7 +235,7 @@ func TestBackoffTimerEndsOnlyItsOwnBackoff(t *testing.T) {
 		second := fail()
 		first.Reset(0)
 		synctest.Wait()
-		require.Same(t, second, e.topics["t"].activeCursors()[0].retryTimer)
+		require.Same(t, second, e.topics["t"].byName["a"].cursor.retryTimer)
 	})
 }
 

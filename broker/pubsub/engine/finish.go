@@ -2,7 +2,6 @@ package engine
 
 import (
 	"context"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -86,17 +85,18 @@ func (e *Engine) beginFinish() *finish {
 
 // look reports whether a handler runs or will soon, and whether a walk would find a message.
 func (f *finish) look(e *Engine) (hasWork, needsWalk bool) {
-	clock := f.readClock()
-	end := time.Now().Add(clock.Left())
 	isOwed := false
+	var nextRetry time.Time
 	for c := range e.unsettledCursors() {
 		isAtWork := c.running != nil || c.queued != nil
 		isOwed = isOwed || (c.isBeforeCutOff() && (c.last.hasRecovered || (isAtWork && c.isAtFirstAttempt())))
 		c.last.hasRecovered = false
 		switch {
 		case c.last.isStalled:
-		case isAtWork, c.retryTimer != nil && c.retryAt.Before(end):
+		case isAtWork:
 			hasWork = true
+		case c.retryTimer != nil && (nextRetry.IsZero() || c.retryAt.Before(nextRetry)):
+			nextRetry = c.retryAt
 		case !e.hasWorkers() && c.hasOffersLeft():
 			hasWork = true
 			needsWalk = needsWalk || (!c.busy && f.admits(c))
@@ -105,7 +105,9 @@ func (f *finish) look(e *Engine) (hasWork, needsWalk bool) {
 	if isOwed {
 		f.noteOwed()
 	}
-	return hasWork, needsWalk
+	clock := f.readClock() // only now, because owed work extends the time
+	retriesInTime := !nextRetry.IsZero() && time.Until(nextRetry) < clock.Left()
+	return hasWork || retriesInTime, needsWalk
 }
 
 // liftCutOffs removes the cut-offs of the topics that have messages left, and have got none for this long. It reports
@@ -139,19 +141,6 @@ func (f *finish) noteOwed() {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.clock.NoteOwed()
-}
-
-// isInOwedHandler reports whether the calling thread handles an owed message of this engine. The caller holds no lock.
-func (e *Engine) isInOwedHandler() bool {
-	return slices.ContainsFunc(holder.Find(holder.Current()), func(h holder.Hold) bool {
-		d, ok := h.Delivery.(*Delivery)
-		if !ok || d.topic.engine != e {
-			return false
-		}
-		d.topic.mu.Lock()
-		defer d.topic.mu.Unlock()
-		return d.isOwed()
-	})
 }
 
 // noteLatePublish precedes a publish during the finish.

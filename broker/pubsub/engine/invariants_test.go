@@ -18,17 +18,21 @@ import (
 //     they stay below the limit (PS-07, PS-17).
 //  3. Each subscription is found by its name and is a member of one cursor. The members of a group are in the order in
 //     which they subscribed; one of them is selected to get the next message (PS-02, PS-14).
-//  4. A topic with the option Retain keeps at most that many messages. It counts its subscriptions with the policy
-//     Block (PS-13).
+//  4. A topic with the option Retain keeps that many messages, and those from the lowest position of its holders on.
+//     It lists the holders, and knows a floor of their positions. A cursor with members holds messages if and only if
+//     its policy is Keep. The topic counts its subscriptions with the policy Block (PS-13).
 //  5. A cursor is busy if and only if a handler is running for it, even one that has timed out, or a walk is about to
 //     continue with it (PS-10).
 //  6. With Lanes and Pool, a cursor with members is in exactly one state: busy; once in the queue of its worker; in
 //     back-off; or idle, which means that it has no message. With Synchronous, it is busy or in no state (PS-11).
 //  7. The count of running calls equals the number of deliveries that are neither settled nor timed out. In a pool it
 //     is at most the number of workers; with a handler timeout, at least one more thread is waiting (PS-11).
-//  8. A topic keeps the reason for a disconnection only while the name is not subscribed (PS-17).
-//  9. The journal has the same state as the memory (PS-15).
+//  8. A topic keeps the reason for a disconnection only while the name is not subscribed, and at most maxReasons
+//     of them (PS-17).
+//  9. The journal has the same state as the memory, but it removes released messages only with the next one (PS-15).
 //  10. No call of WaitIdle waits for a cursor that has no message left (PS-18).
+//  11. A cursor with an unsettled message is due, and so is its topic. A roster has the cursors that have members, in
+//     the order of their first members (PS-23).
 func (e *Engine) check() error {
 	e.mu.RLock()
 	defer e.mu.RUnlock()
@@ -55,10 +59,7 @@ func (e *Engine) check() error {
 }
 
 func (t *topic) check() error {
-	if t.retain > 0 && t.log.Len() > t.retain {
-		return fmt.Errorf("%d messages are kept, at most %d should be", t.log.Len(), t.retain)
-	}
-	if err := t.checkSubscriptions(); err != nil {
+	if err := errors.Join(t.checkRetention(), t.checkSubscriptions(), t.checkDue(), t.reasons.check()); err != nil {
 		return err
 	}
 	for id, c := range t.cursors {
@@ -76,6 +77,70 @@ func (t *topic) check() error {
 	return nil
 }
 
+func (t *topic) checkRetention() error {
+	first, holders, atFloor := t.earliest(), 0, 0
+	h := &t.holders
+	for id, c := range t.cursors {
+		p := c.progress
+		if c.hasMembers() && p.Holds != (c.policy == Keep) {
+			return fmt.Errorf("cursor %+v has the policy %d and the progress %+v", id, c.policy, p)
+		}
+		if !p.Holds || t.retain == 0 {
+			continue
+		}
+		if slices.Index(h.cursors, c) != c.holderIndex || p.Next < h.floor {
+			return fmt.Errorf("cursor %+v at %d is not among the holders, whose floor is %d", id, p.Next, h.floor)
+		}
+		first = min(first, p.Next)
+		holders++
+		if p.Next == h.floor {
+			atFloor++
+		}
+	}
+	if holders != len(h.cursors) || atFloor != h.atFloor {
+		return fmt.Errorf("%d holders, counted as %d; %d at the floor, counted as %d", holders, len(h.cursors),
+			atFloor, h.atFloor)
+	}
+	if t.log.Base() != first {
+		return fmt.Errorf("the log begins at %d instead of %d", t.log.Base(), first)
+	}
+	return nil
+}
+
+func (t *topic) checkDue() error {
+	place, found := t.engine.due.next(t.place)
+	if t.engine.order[t.place] != t || t.isDue != (found && place == t.place) {
+		return fmt.Errorf("it is due: %v, but the next due topic from %d on is %d", t.isDue, t.place, place)
+	}
+	var served []*cursor
+	for s := range subscriptions(&t.subs) {
+		if !slices.Contains(served, s.cursor) {
+			served = append(served, s.cursor)
+		}
+	}
+	r := t.roster
+	if r != nil && !slices.Equal(served, r.cursors) {
+		return errors.New("its roster is out of date")
+	}
+	for i, c := range served {
+		if r != nil && c.place != i {
+			return fmt.Errorf("cursor %+v has the place %d instead of %d", c.id, c.place, i)
+		}
+		isDue := t.isDue && (r == nil || r.next(i) == i)
+		if c.unsettled() > 0 && !isDue {
+			return fmt.Errorf("cursor %+v has a message, but is not due", c.id)
+		}
+	}
+	return nil
+}
+
+func (r *reasons) check() error {
+	if len(r.byName) != r.order.Len() || len(r.byName) > maxReasons {
+		return fmt.Errorf("%d reasons in order, %d by name", r.order.Len(), len(r.byName))
+	}
+	return nil
+}
+
 func (t *topic) checkSubscriptions() error {
 	blocking := 0
 	for s := range subscriptions(&t.subs) {
@@ -86,7 +151,7 @@ func (t *topic) checkSubscriptions() error {
 		if s.cursor.policy == Block {
 			blocking++
 		}
-		if _, ended := t.reasons[s.name]; ended {
+		if t.reasons.of(s.name) != "" {
 			return fmt.Errorf("subscription %s has a reason why it was disconnected", s.name)
 		}
 	}
@@ -99,7 +164,7 @@ func (t *topic) checkSubscriptions() error {
 
 func (t *topic) checkProgress(c *cursor) error {
 	p := c.progress
-	if p.Next < 0 || p.Next > t.log.Next() || p.Lost < 0 || p.Lost > t.log.Base() {
+	if p.Next < 0 || p.Next > t.log.Next() || p.Lost < 0 || p.Lost > t.earliest() {
 		return fmt.Errorf("%+v in a log from %d to %d", p, t.log.Base(), t.log.Next())
 	}
 	countsWithoutMessage := p.Attempts > 0 && p.Next == t.log.Next()

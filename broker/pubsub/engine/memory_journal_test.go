@@ -56,6 +56,27 @@ func (r *memoryJournal) state() []KeptTopic {
 	return topics
 }
 
+// withoutReleased removes the messages that are neither among the last ones nor held. A journal removes them only with
+// the next message.
+func withoutReleased(topics []KeptTopic) []KeptTopic {
+	for i := range topics {
+		t := &topics[i]
+		if t.Options.Retain == 0 {
+			continue
+		}
+		first := t.Earliest + int64(len(t.Payloads)-t.Options.Retain)
+		for _, c := range t.Cursors {
+			if c.Progress.Holds {
+				first = min(first, c.Progress.Next)
+			}
+		}
+		if first > t.Earliest {
+			t.Payloads, t.Earliest = t.Payloads[first-t.Earliest:], first
+		}
+	}
+	return topics
+}
+
 // begin locks the journal and returns the error of the call.
 func (r *memoryJournal) begin() error {
 	r.mu.Lock()

@@ -94,7 +94,7 @@ func (m *stateMachine) setUp(t *rapid.T) {
 func (m *stateMachine) actions() map[string]func(*rapid.T) {
 	actions := map[string]func(*rapid.T){
 		"create": m.create, "subscribe": m.subscribe, "unsubscribe": m.unsubscribe,
-		"restart": m.restart, "idle": m.idle, "": m.compare,
+		"restart": m.restart, "idle": m.idle, "discard": m.discard, "": m.compare,
 	}
 	often := map[string]func(*rapid.T){
 		"publish": m.publish, "settle": m.settle, "seek": m.seek, "redeliver": m.redeliver,
@@ -121,7 +121,7 @@ func (m *stateMachine) actions() map[string]func(*rapid.T) {
 var (
 	topics   = rapid.SampledFrom([]string{"t", "u"})
 	names    = rapid.SampledFrom([]string{"a", "b", "c"})
-	policies = rapid.SampledFrom([]Policy{Drop, Drop, Drop, Disconnect, Block})
+	policies = rapid.SampledFrom([]Policy{Keep, Keep, Keep, Drop, Drop, Disconnect, Block})
 	outcomes = rapid.SampledFrom([]Outcome{Confirmed, Confirmed, Failed, Failed, Failed, Filtered, NotCalled})
 	groupG   = "g"
 )
@@ -189,7 +189,9 @@ func (m *stateMachine) subscribe(t *rapid.T) {
 		return
 	}
 	same(t, m.model.options.Dispatcher == Lanes, lane != nil)
-	topic.subscribe(name, o.Group, o.Policy).lane = lane
+	s := topic.subscribe(name, o.Group, o.Policy)
+	s.lane = lane
+	s.cursor.setHolds(o.Policy == Keep, m.calls)
 }
 
 func (m *stateMachine) unsubscribe(t *rapid.T) {
@@ -207,6 +209,7 @@ func (m *stateMachine) unsubscribe(t *rapid.T) {
 	case c == nil:
 	case s != nil && c.id.Group:
 		topic.remove(s)
+		c.holds = c.holds && len(c.members) > 0
 	default:
 		topic.forget(c)
 	}
@@ -223,6 +226,7 @@ func (m *stateMachine) publish(t *rapid.T) {
 	}
 	same(t, topic.end(), offset)
 	topic.log = append(topic.log, payload)
+	same(t, topic.firstNeeded(), m.journal.find(topic.name).Earliest, "a message removes the released ones")
 }
 
 func (m *stateMachine) seek(t *rapid.T) {
@@ -231,7 +235,7 @@ func (m *stateMachine) seek(t *rapid.T) {
 	offset := topic.end() - int64(rapid.SampledFrom([]int{-1, 0, 1, 1, 2, 2, 3, 4}).Draw(t, "back"))
 	found, err := m.engine.Seek(topic.name, name, offset)
 	c := topic.cursor(name)
-	isOutsideLog := c != nil && (offset < topic.earliest() || offset > topic.end())
+	isOutsideLog := c != nil && (offset < c.firstKept() || offset > topic.end())
 	if offset < 0 || isOutsideLog {
 		same(t, "offset", argumentOf(err))
 		return
@@ -267,6 +271,20 @@ func (m *stateMachine) redeliver(t *rapid.T) {
 	}
 	c.dead = nil
 	c.waitsUntil = 0
+}
+
+func (m *stateMachine) discard(t *rapid.T) {
+	m.failSometimes(t)
+	topic, name := m.drawName(t)
+	count, err := m.engine.Discard(topic.name, name)
+	if failed(t, err) {
+		return
+	}
+	var dead []DeadLetter
+	if c := topic.cursor(name); c != nil {
+		dead, c.dead = c.dead, nil
+	}
+	same(t, len(dead), count)
 }
 
 // idle asks whether a message is left. Later steps must wake the calls that would wait now; see
@@ -605,8 +623,10 @@ func (m *stateMachine) compare(t *rapid.T) {
 		walks = append(walks, w.Walk)
 	}
 	must(t, m.engine.checkIdle(underWay, walks))
-	same(t, m.journal.state(), m.engine.state(), cmpopts.EquateEmpty())
-	for _, topic := range m.model.topics {
+	state := m.engine.state()
+	same(t, withoutReleased(m.journal.state()), state, cmpopts.EquateEmpty())
+	for i, topic := range m.model.topics {
+		same(t, topic.firstNeeded(), state[i].Earliest, topic.name)
 		for _, name := range []string{"a", "b", "c"} {
 			m.compareName(t, topic, name)
 		}

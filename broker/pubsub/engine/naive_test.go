@@ -33,6 +33,7 @@ type naiveCursor struct {
 	id         CursorID
 	topic      *naiveTopic
 	policy     Policy
+	holds      bool
 	progress   Progress
 	dead       []DeadLetter // without their IDs
 	again      []*DeadLetter
@@ -80,6 +81,38 @@ func (t *naiveTopic) earliest() int64 {
 		return 0
 	}
 	return max(0, t.end()-int64(t.retain))
+}
+
+// firstNeeded returns the offset of the first message that any cursor can get.
+func (t *naiveTopic) firstNeeded() int64 {
+	first := t.earliest()
+	for _, c := range t.cursors {
+		first = min(first, c.firstKept())
+	}
+	return first
+}
+
+// firstKept returns the offset of the first message that the cursor can get.
+func (c *naiveCursor) firstKept() int64 {
+	if c.holds {
+		return min(c.topic.earliest(), c.progress.Next)
+	}
+	return c.topic.earliest()
+}
+
+// setHolds follows a subscribe. A cursor that begins to hold messages skips those that it has lost, as by a seek.
+func (c *naiveCursor) setHolds(holds bool, calls []*naiveCall) {
+	if from := c.progress.Next; holds && from < c.firstKept() {
+		c.progress = Progress{Next: c.firstKept(), Lost: c.progress.Lost + c.firstKept() - from}
+		c.seeks++
+		if slices.ContainsFunc(calls, func(call *naiveCall) bool {
+			isSkipped := from <= call.Offset && call.Offset < c.progress.Next
+			return call.of == c && !call.late && call.deadLetter == nil && isSkipped
+		}) {
+			c.progress.Lost-- // a handler has that message
+		}
+	}
+	c.holds = holds
 }
 
 func (t *naiveTopic) end() int64 { return int64(len(t.log)) }
@@ -170,7 +203,7 @@ func (t *naiveTopic) blocked() bool {
 }
 
 func (c *naiveCursor) isBehind() bool {
-	return len(c.members) > 0 && len(c.again) == 0 && c.progress.Next < c.topic.earliest()
+	return len(c.members) > 0 && len(c.again) == 0 && c.progress.Next < c.firstKept()
 }
 
 func (c *naiveCursor) hasMessage() bool {

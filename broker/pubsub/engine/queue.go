@@ -107,6 +107,12 @@ func (q *queue) interrupt() {
 	q.isInterrupted = true
 }
 
+func (q *queue) cancelInterrupt() {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	q.isInterrupted = false
+}
+
 func (q *queue) isEmpty() bool {
 	q.mu.Lock()
 	defer q.mu.Unlock()

@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"fmt"
 	"log/slog"
 	"slices"
 	"strconv"
@@ -50,7 +51,7 @@ func (e *Engine) checkLimits(k *KeptTopic) error {
 		if e.limits.CheckText("payload", payload) != nil {
 			return &broker.ArgumentError{
 				Argument: "binary",
-				Reason:   "must be set, because the topic " + strconv.Quote(k.Name) + " has payloads that are not UTF-8",
+				Reason:   fmt.Sprintf("must be set, because the topic %q has payloads that are not UTF-8", k.Name),
 			}
 		}
 	}
@@ -59,7 +60,7 @@ func (e *Engine) checkLimits(k *KeptTopic) error {
 
 // A conflict is a topic that has other options than a call of CreateTopic has asked for.
 type conflict struct {
-	topic  *topic
+	topic  string
 	wanted TopicOptions
 }
 
@@ -68,7 +69,7 @@ func (e *Engine) compare(t *topic, wanted TopicOptions) *notice.Entry {
 	if e.options.Journal == nil || wanted.Retain == t.retain {
 		return nil
 	}
-	if _, isKnown := e.conflicts.LoadOrStore(conflict{t, wanted}, nil); isKnown {
+	if _, isKnown := e.conflicts.LoadOrStore(conflict{t.name, wanted}, nil); isKnown {
 		return nil
 	}
 	warning := &notice.Entry{Level: slog.LevelWarn, Message: "the topic exists with another retain"}

@@ -66,6 +66,14 @@ func (t *topic) setProgress(c *cursor, p Progress) {
 	}
 }
 
+// leaveFloor is the rest of setProgress for a cursor that has moved forward from the floor of the holders.
+func (t *topic) leaveFloor(c *cursor) {
+	if t.retain > 0 && c.progress.Holds {
+		t.holders.atFloor--
+		t.trim()
+	}
+}
+
 // trim removes the messages that are neither among the last ones nor held.
 func (t *topic) trim() {
 	if t.retain == 0 || t.log.Len() <= t.retain {
@@ -119,18 +127,23 @@ func (t *topic) setHolds(c *cursor, holds bool) error {
 		return nil
 	}
 	ch := change{progress: c.progress}
-	skipped := 0
-	if holds && c.progress.Next < t.earliest() {
-		ch = c.changeToSkip(t.earliest())
-		skipped = c.countBefore(t.earliest())
+	skips := holds && c.progress.Next < t.earliest()
+	lost := 0
+	if skips {
+		lost = c.countBefore(t.earliest())
+		ch = c.changeToMove(t.earliest())
+		ch.progress.Lost += int64(lost)
 	}
 	ch.progress.Holds = holds
 	if err := t.save(c, ch); err != nil {
 		return err
 	}
 	t.noteChange()
-	if skipped > 0 {
-		t.logDrop(c, skipped)
+	if skips {
+		c.seeks++ // the running call of a member that has left must not move the cursor back
+	}
+	if lost > 0 {
+		t.logDrop(c, lost)
 	}
 	return nil
 }

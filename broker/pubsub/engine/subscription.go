@@ -8,7 +8,7 @@ import (
 // A Subscription is a subscription of a topic.
 type Subscription struct {
 	name   string
-	tag    any
+	tag    any     // nil after the end
 	cursor *cursor // its own or its group's cursor
 	lane   *queue  // queue of its worker with Lanes; nil with other dispatchers
 
@@ -25,6 +25,7 @@ func (s *Subscription) close() {
 	if e, ok := s.tag.(Ender); ok { // first, because the thread of the lane may ask what has ended
 		e.End()
 	}
+	s.tag = nil // the pool's queue, or a walk, may outlive the subscription (PS-23)
 	if s.lane != nil {
 		s.lane.close()
 	}

@@ -20,6 +20,9 @@ func (w *Worker) Threads() int { return w.queue.minThreads() }
 // Interrupt makes one call of [Worker.Next] return nil at once, now or later. An [Ender] may call it.
 func (w *Worker) Interrupt() { w.queue.interrupt() }
 
+// CancelInterrupt undoes [Worker.Interrupt], unless a call has already returned because of it.
+func (w *Worker) CancelInterrupt() { w.queue.cancelInterrupt() }
+
 // Next waits for a delivery, and returns nil if none comes before the timeout.
 // It fails with [broker.ErrClosed] if the engine is closed or the subscription
 // of the lane has ended, and with a [RoomError] if the topic and the payload

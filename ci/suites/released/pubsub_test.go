@@ -22,9 +22,8 @@ import (
 // testdata/d0a6287/pubsub/sample.go has written them, built in a checkout of each release.
 func TestPubSubFiles(t *testing.T) {
 	for _, commit := range releaseNames(t) {
-		// These are the options of sample.go. cb97c13 has no Binary and no KafkaLimits.
-		later := commit != "cb97c13"
-		options := pubsub.Options{MaxAttempts: 5, MaxPayload: 8192, Binary: later, KafkaLimits: later}
+		// These are the options of sample.go. cb97c13 has no Binary.
+		options := pubsub.Options{MaxAttempts: 5, MaxPayload: 8192, Binary: commit != "cb97c13"}
 		for _, name := range []string{"closed", "killed"} {
 			t.Run(commit+"/"+name, func(t *testing.T) {
 				sample := filepath.Join("testdata", commit, "pubsub", name)
