@@ -26,7 +26,7 @@ type endedCookies struct {
 	isAsked atomic.Bool    // a program that never asks must not get a list that only grows
 	waiting atomic.Int64   // the length of cookies
 
-	mu      sync.Mutex
+	mu      sync.Mutex // locked after a topic, and before the queue of the pool
 	cookies []uint64
 }
 
@@ -35,9 +35,9 @@ func (e *endedCookies) add(cookie uint64) {
 		return
 	}
 	e.mu.Lock()
+	defer e.mu.Unlock()
 	e.cookies = append(e.cookies, cookie)
 	e.waiting.Add(1)
-	e.mu.Unlock()
 	if e.pool != nil {
 		e.pool.Interrupt()
 	}
@@ -50,11 +50,16 @@ func (e *endedCookies) take() (cookie uint64) {
 	defer e.mu.Unlock()
 	last := len(e.cookies) - 1
 	if last < 0 {
-		e.cookies = nil
 		return 0
 	}
 	cookie, e.cookies = e.cookies[last], e.cookies[:last]
 	e.waiting.Add(-1)
+	if last == 0 {
+		e.cookies = nil
+		if e.pool != nil {
+			e.pool.CancelInterrupt() // otherwise the next wait would return 0 before its timeout
+		}
+	}
 	return cookie
 }
 

@@ -126,10 +126,10 @@ static inline uint64_t pubsub_broker_with_topic(int64_t dispatcher, int64_t max_
     return broker;
 }
 
-/* A buffer for any delivery, unless max_payload is higher than the default. */
+/* A buffer for a delivery whose payload has up to 1,024 bytes. */
 struct delivery {
     eb_pubsub_delivery header;
-    char text[EB_PUBSUB_MAX_IDENTIFIER + EB_PUBSUB_DEFAULT_PAYLOAD];
+    char text[EB_PUBSUB_MAX_IDENTIFIER + 1024];
 };
 
 #endif

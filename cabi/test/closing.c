@@ -88,6 +88,8 @@ static void test_a_stop_ends_the_sender_that_follows_a_task(void) {
 }
 
 static void *close_pubsub(void *pubsub) {
+    /* A longer timeout would first let the handlers finish, and take five seconds to notice the stall. */
+    CHECK_EQ(eb_pubsub_close(*(const uint64_t *)pubsub, 0), EB_TIMED_OUT);
     CHECK_EQ(eb_pubsub_close(*(const uint64_t *)pubsub, 60000), EB_OK);
     return NULL;
 }

@@ -38,7 +38,7 @@ static void check_descriptors() {
     char path[64];
     CHECK(mkdtemp(folder) != NULL);
     const int length = snprintf(path, sizeof path, "%s/broker", folder);
-    const eb_pubsub_options options = {sizeof options, 0, 0, 0, 0, 0, 0, path, length, 0, 0, 0};
+    const eb_pubsub_options options = {sizeof options, 0, 0, 0, 0, 0, 0, path, length, 0, 0};
     uint64_t broker = 0;
     CHECK_EQ(eb_pubsub_new(&options, &broker), EB_OK);
     const pid_t child = fork();

@@ -49,10 +49,10 @@ static void check_pointers(const Function &f, uint64_t handle) {
 
 /* The handle is closed or belongs to something else. A closed handle is reported before a wrong argument. */
 static void check_closed(const Function &f, uint64_t handle) {
-    const int64_t status = f.closes() ? EB_OK : EB_CLOSED;
+    const int64_t status = f.closes() || f.name == "eb_pubsub_finish" ? EB_OK : EB_CLOSED;
     check_eq(f.call(f.valid(handle)), status, f.name.c_str(), __FILE__, __LINE__);
     if (!f.closes())
-        check_eq(f.call(f.wrong(handle)), status, f.name.c_str(), __FILE__, __LINE__);
+        check_eq(f.call(f.wrong(handle)), EB_CLOSED, f.name.c_str(), __FILE__, __LINE__);
 }
 
 static void check_handles(const Function &f, const std::map<std::string, uint64_t> &open, uint64_t closed) {

@@ -44,11 +44,11 @@ static void sizes(const struct system *system) {
     CHECK_REFUSES(system->open(options, &broker), "options");
 }
 
-/* The options binary and kafka_limits are 0 or 1. */
+/* The option binary, and the event broker's kafka_limits after it, are 0 or 1. */
 static void switches(const struct system *system) {
     static const int64_t wrong[] = {EB_OFF, 2, WIDE, WIDE + 1, INT64_MIN};
     static const char *const names[] = {"binary", "kafka_limits"};
-    for (int64_t i = 0; i < 2; i++) {
+    for (int64_t i = 0; i < (system->open == open_event ? 2 : 1); i++) {
         int64_t options[16] = {system->size};
         int64_t *option = &options[system->binary + (size_t)i];
         uint64_t broker;

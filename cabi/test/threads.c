@@ -179,7 +179,7 @@ static void close_with_unhandled_records(void) {
     check_warning_of_close(eb_event_close, events);
 }
 
-static int64_t close_pubsub(uint64_t handle) { return eb_pubsub_close(handle, 60000); }
+static int64_t close_pubsub(uint64_t handle) { return eb_pubsub_close(handle, 0); } /* the pool has no threads */
 
 static void close_with_unhandled_messages(void) {
     const uint64_t pubsub = pubsub_broker_with_topic(EB_PUBSUB_POOL, 1);
