@@ -79,7 +79,9 @@ TEST(Logger, GetsTheFailuresOfPubSub) {
         const Logger logger([&](Level, std::string_view line) { lines += line; });
         eventbroker::PubSub broker;
         broker.create_topic("t");
-        broker.subscribe("t", "s", [](const eventbroker::Message &) -> bool { throw std::runtime_error("a\nb"); });
+        broker.subscribe("t", "s", [](const eventbroker::Message &m) {
+            return m.attempt > 1 ? true : throw std::runtime_error("a\nb");
+        });
         broker.publish("t", "x");
         broker.drain();
     }

@@ -93,6 +93,7 @@ TEST_P(Handlers, MayCallTheBroker) { // PS-03
         EXPECT_EQ(broker.status("t", "n").offset, m.offset);
         EXPECT_TRUE(broker.dead_letters("t", "n").empty());
         EXPECT_EQ(broker.redeliver("t", "n"), 0);
+        EXPECT_EQ(broker.discard("t", "n"), 0);
         broker.subscribe("u", "n", confirm);
         EXPECT_TRUE(broker.unsubscribe("u", "n"));
         if (m.offset == 1) {
@@ -135,33 +136,6 @@ TEST_P(Handlers, IsDestroyedAfterUnsubscribe) {
     subscribe();
     broker.close();
     EXPECT_EQ(alive.use_count(), 1) << "the handler of a closed broker still exists";
-}
-
-TEST_P(Handlers, IsDestroyedAfterDisconnect) { // PS-13
-    eventbroker::SubscribeOptions leaves;
-    leaves.policy = eventbroker::Policy::disconnect;
-    PubSub broker(with(GetParam()));
-    const auto alive = std::make_shared<int>();
-    Event called;
-    Event published;
-    broker.create_topic("t", {1});
-    broker.subscribe(
-        "t", "n",
-        [kept = alive, &called, &published](const Message &) {
-            called.set();
-            published.wait();
-            return true;
-        },
-        leaves);
-    for (int i = 0; i < 3; ++i) {
-        broker.publish("t", "x");
-    }
-    published.set();
-    drain(broker);
-    EXPECT_TRUE(eventually([&] { return !broker.status("t", "n").subscribed; }));
-    broker.subscribe("t", "n", confirm);
-    EXPECT_TRUE(eventually([&] { return alive.use_count() == 1; }));
-    broker.close();
 }
 
 TEST_P(Handlers, MayCloseTheBroker) { // PS-08

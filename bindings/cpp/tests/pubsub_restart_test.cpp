@@ -111,14 +111,14 @@ TEST_F(Restart, DeliversWaitingMessages) {
 TEST_F(Restart, DeliversLongerPayloads) {
     const std::string payload(5000, 'x');
     {
-        PubSubOptions large = options();
-        large.max_payload = 5000;
-        PubSub broker(large);
+        PubSub broker(options());
         broker.create_topic("t");
         broker.subscribe("t", "n", confirm);
         broker.publish("t", payload);
     }
-    PubSub broker(options());
+    PubSubOptions limited = options();
+    limited.max_payload = 1024;
+    PubSub broker(limited);
     Seen seen;
     broker.subscribe("t", "n", seen.handler());
     EXPECT_EQ(broker.drain(), 1);
@@ -181,7 +181,7 @@ TEST_F(Restart, DrainContinuesAfterAFullDisk) {
     for (const char *topic : {"short", "long"}) {
         broker.create_topic(topic, eventbroker::TopicOptions{topic[0] == 's' ? 1 : 9});
     }
-    broker.subscribe("short", "n", behind.handler());
+    broker.subscribe("short", "n", behind.handler(), {.policy = eventbroker::Policy::drop});
     broker.subscribe("long", "n", other.handler());
     broker.publish("short", "lost");
     broker.publish("short", "a");

@@ -82,7 +82,7 @@ TEST(Send, RecordsOfPublishHaveNoAttributes) {
 
 TEST(Send, BuffersHaveRoomForTheLongestRecord) {
     const BrokerOptions longest{EB_EVENT_MAX_PAYLOAD};
-    for (const BrokerOptions &options : {BrokerOptions(), longest}) {
+    for (const BrokerOptions &options : {BrokerOptions{EB_EVENT_DEFAULT_PAYLOAD}, longest}) {
         const auto size = static_cast<std::size_t>(options.max_payload);
         EventBroker broker(10, options);
         broker.create("t", 2);
@@ -245,28 +245,42 @@ TEST(Options, LiftLimitsOfAnEventBroker) {
     EXPECT_TRUE(refuses("capacity_per_partition", [] { EventBroker(1001); }));
 }
 
-TEST(Options, LiftLimitsOfAMessageBroker) {
-    eventbroker::MessageBroker broker(1, lifted());
-    broker.create_topic(long_name);
-    broker.publish(long_name, bytes);
-    EXPECT_EQ(broker.poll(long_name, "g.g")->payload, bytes);
+TEST(Options, TheDefaultPayloadLimitDependsOnTheBroker) {
+    const std::string payload(1025, 'x');
+    EventBroker event(1);
+    event.create("t", 1);
+    EXPECT_TRUE(refuses("payload", [&] { (void)event.publish("t", 0, payload); }));
+    eventbroker::MessageBroker limited(1, {.max_payload = 1024});
+    limited.create_topic("t");
+    EXPECT_TRUE(refuses("payload", [&] { limited.publish("t", payload); }));
 }
 
-TEST(Options, LiftLimitsOfAPubSub) {
-    eventbroker::PubSubOptions options;
-    options.binary = true;
-    options.kafka_limits = true;
-    options.max_payload = EB_PUBSUB_MAX_PAYLOAD;
-    eventbroker::PubSub broker(options);
+TEST(Options, AMessageBrokerTakesTheLongestNamesAndPayloads) {
+    const std::string longest(EB_MESSAGE_MAX_PAYLOAD, '\xff');
+    eventbroker::MessageBroker broker(1, {.binary = true});
     broker.create_topic(long_name);
-    Seen seen;
-    broker.subscribe(long_name, long_name, seen.handler());
-    const std::string longest(EB_PUBSUB_MAX_PAYLOAD, '\xff');
-    broker.publish(long_name, bytes);
     broker.publish(long_name, longest);
-    EXPECT_EQ(broker.drain(), 2);
-    EXPECT_EQ(seen.payloads(), (Payloads{bytes, longest}));
-    EXPECT_EQ(seen.messages().at(0).topic, long_name);
+    EXPECT_TRUE(broker.poll(long_name, long_name)->payload == longest);
+    broker.nack(long_name, long_name, 0, 1);
+    EXPECT_TRUE(broker.dead_letters(long_name, long_name).at(0).payload == longest);
+}
+
+TEST(Options, APubSubTakesTheLongestNamesAndPayloads) {
+    using enum eventbroker::Dispatcher;
+    const std::string longest(EB_PUBSUB_MAX_PAYLOAD, '\xff');
+    for (const auto dispatcher : {synchronous, lanes, pool}) {
+        Seen seen;
+        eventbroker::PubSub broker({.dispatcher = dispatcher, .max_attempts = 1, .binary = true});
+        broker.create_topic(long_name);
+        broker.subscribe(long_name, long_name, seen.handler([](const auto &m) { return m.offset == 0; }));
+        broker.publish(long_name, bytes);
+        broker.publish(long_name, longest);
+        broker.drain();
+        broker.wait_idle(hang_limit);
+        EXPECT_TRUE(seen.payloads() == (Payloads{bytes, longest}));
+        EXPECT_EQ(seen.messages().at(1).topic, long_name);
+        EXPECT_TRUE(broker.dead_letters(long_name, long_name).at(0).payload == longest);
+    }
 }
 
 } // namespace

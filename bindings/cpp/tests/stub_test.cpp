@@ -39,10 +39,9 @@ std::string_view view(const char *data, int64_t size) { return {data, static_cas
 
 int64_t note_connection(std::string_view url, std::string_view name, int64_t number, const eb_connect_options &o) {
     return note(url, " ", name, " ", number, " max_payload=", o.max_payload, " binary=", o.binary,
-                " kafka_limits=", o.kafka_limits, " max_bytes=", o.max_bytes, " timeout=", o.timeout,
-                " lease=", o.lease, " credentials=", view(o.credentials, o.credentials_len),
-                " ca=", view(o.ca, o.ca_len), " certificate=", view(o.certificate, o.certificate_len),
-                " key=", view(o.key, o.key_len));
+                " max_bytes=", o.max_bytes, " timeout=", o.timeout, " lease=", o.lease,
+                " credentials=", view(o.credentials, o.credentials_len), " ca=", view(o.ca, o.ca_len),
+                " certificate=", view(o.certificate, o.certificate_len), " key=", view(o.key, o.key_len));
 }
 
 } // namespace
@@ -286,21 +285,20 @@ TEST_F(Stub, OmittedAndGiven) {
 
 TEST_F(Stub, Connect) {
     const ConnectOptions options{{500, true, false, 600}, 7s, 8s, "a.creds", "ca.pem", "cert.pem", "key.pem"};
-    const char *given = "url name 4 max_payload=500 binary=1 kafka_limits=0 max_bytes=600 timeout=7000 lease=8000 "
+    const char *given = "url name 4 max_payload=500 binary=1 max_bytes=600 timeout=7000 lease=8000 "
                         "credentials=a.creds ca=ca.pem certificate=cert.pem key=key.pem";
     EXPECT_NOTED(MessageBroker::connect("url", "name", 4, options), given);
 
-    ConnectOptions kafka;
-    kafka.kafka_limits = true;
-    const char *defaults = "url name 4 max_payload=1024 binary=0 kafka_limits=1 max_bytes=0 timeout=30000 lease=10000 "
+    const char *defaults = "url name 4 max_payload=0 binary=0 max_bytes=0 timeout=30000 lease=10000 "
                            "credentials= ca= certificate= key=";
-    EXPECT_NOTED(MessageBroker::connect("url", "name", 4, kafka), defaults);
+    EXPECT_NOTED(MessageBroker::connect("url", "name", 4), defaults);
 }
 
 TEST_F(Stub, ConnectExisting) {
     ConnectOptions options;
+    options.max_payload = 1024;
     options.lease = 8s;
-    const char *given = "url name 0 max_payload=0 binary=0 kafka_limits=0 max_bytes=0 timeout=30000 lease=8000 "
+    const char *given = "url name 0 max_payload=1024 binary=0 max_bytes=0 timeout=30000 lease=8000 "
                         "credentials= ca= certificate= key=";
     EXPECT_NOTED(MessageBroker::connect_existing("url", "name", options), given);
 }

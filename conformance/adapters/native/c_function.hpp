@@ -204,8 +204,14 @@ json read_frame(std::int64_t count, Output &output, Make make) {
 template <typename Options, auto Create>
 std::uint64_t create_broker(const json &arguments) {
     const json given = arguments.size() > 1 ? arguments[1] : json::object();
-    const Options options{sizeof options, given.value("max_payload", std::int64_t{0}), given.value("binary", false),
-                          given.value("kafka_limits", false), given.value("max_bytes", std::int64_t{0})};
+    Options options{};
+    options.size = sizeof options;
+    options.max_payload = given.value("max_payload", std::int64_t{0});
+    options.binary = given.value("binary", false);
+    options.max_bytes = given.value("max_bytes", std::int64_t{0});
+    if constexpr (requires { options.kafka_limits; }) {
+        options.kafka_limits = given.value("kafka_limits", false);
+    }
     std::uint64_t handle = 0;
     check(Create(integer(arguments.at(0)), &options, &handle));
     return handle;

@@ -19,19 +19,14 @@ class Running : public Received {
     Running(const Running &) = delete;
     Running &operator=(const Running &) = delete;
     ~Running() {
-        gates.open_all();
-        close();
+        end_case();
+        eb_pubsub_close(handle, 0); // no case can see the messages that wait
         for (std::thread &thread : threads_) {
             thread.join();
         }
         for (const std::uint64_t worker : workers_) {
             eb_pubsub_end(worker);
         }
-    }
-
-    std::int64_t close() const {
-        eb_report_unhandled(handle, Logged().entry());
-        return eb_pubsub_close(handle, EB_PUBSUB_MAX_TIMEOUT);
     }
 
     /// Keeps the subscriber. Returns its cookie, which is its address.
@@ -72,7 +67,6 @@ struct PubSubTarget : Running {
         options.block_timeout = given.value("block_timeout", std::int64_t{0});
         options.max_payload = given.value("max_payload", std::int64_t{0});
         options.binary = given.value("binary", false);
-        options.kafka_limits = given.value("kafka_limits", false);
         idle_timeout = options.dispatcher == EB_PUBSUB_SYNCHRONOUS ? 0 : 60000;
         check(eb_pubsub_new(given.empty() ? nullptr : &options, &handle));
         std::uint64_t worker = 0;
@@ -170,22 +164,42 @@ void Running::work(std::uint64_t worker) {
     }
 }
 
-json drain(PubSubTarget &broker, const json &call, Span &span) {
-    Output walk, output;
-    invoke(eb_pubsub_drain, broker.handle, call, 1, walk, span);
-    const std::uint64_t handle_of_walk = *walk.read<std::uint64_t>();
+/// Calls the handlers for all deliveries of the walk, which may be 0. Returns how many messages they have confirmed.
+std::int64_t deliver_all(std::uint64_t walk, Span &span) {
+    const json next = {"next"};
+    Output output;
     std::int64_t confirmed = 0;
     try {
-        while (handle_of_walk != 0 && invoke(eb_pubsub_next, handle_of_walk, call, 1, output, span) == 1) {
+        while (walk != 0 && invoke(eb_pubsub_next, walk, next, 1, output, span) == 1) {
             confirmed += deliver(output);
         }
     } catch (const NamedError &error) {
-        eb_pubsub_end(handle_of_walk);
+        eb_pubsub_end(walk);
         if (error.name != "EB_CLOSED") { // otherwise a handler has closed the broker, which only ends the drain
             throw;
         }
     }
     return confirmed;
+}
+
+json drain(PubSubTarget &broker, const json &call, Span &span) {
+    Output walk;
+    invoke(eb_pubsub_drain, broker.handle, call, 1, walk, span);
+    return deliver_all(*walk.read<std::uint64_t>(), span);
+}
+
+json finish_and_close(PubSubTarget &broker, const json &, Span &) {
+    Span span(true);
+    for (std::int64_t status = EB_TIMED_OUT; status != EB_OK;) {
+        std::uint64_t walk = 0;
+        status = eb_pubsub_finish(broker.handle, EB_PUBSUB_MAX_TIMEOUT, &walk);
+        if (status != EB_TIMED_OUT && check(status) == 1) {
+            deliver_all(walk, span);
+        }
+    }
+    eb_report_unhandled(broker.handle, Logged().entry());
+    check(eb_pubsub_close(broker.handle, EB_PUBSUB_MAX_TIMEOUT));
+    return nullptr;
 }
 
 json read_dead_letters(std::int64_t count, Output &output, const json &) {
@@ -237,11 +251,12 @@ const Operations<PubSubTarget> pubsub_operations = {
     {"calls_of", calls_of},
     {"filter_calls", filter_calls},
     {"redeliver", function(eb_pubsub_redeliver, number)},
+    {"discard", function(eb_pubsub_discard, number)},
     {"status", function(eb_pubsub_status, read_status)},
     {"gate", [](PubSubTarget &broker, const json &call, Span &) { return broker.gates.gate(call); }},
     {"reached", [](PubSubTarget &broker, const json &call, Span &) { return broker.gates.reached(call); }},
     {"open", [](PubSubTarget &broker, const json &call, Span &) { return broker.gates.open(call); }},
-    {"close", [](PubSubTarget &broker, const json &, Span &) { return check(broker.close()), json(); }},
+    {"close", finish_and_close},
     {"log", read_whole_log},
 };
 
@@ -252,9 +267,9 @@ json subscribe(PubSubTarget &broker, const json &call, Span &) {
         Span span(true);
         adapter::perform(pubsub_operations, broker, call, span);
     };
-    const eb_pubsub_subscription options = {sizeof options, group.data(), group.size(),
-                                            choose(given.value("policy", "drop"), {"drop", "disconnect", "block"}),
-                                            given.contains("filter")};
+    const eb_pubsub_subscription options = {
+        sizeof options, group.data(), group.size(),
+        choose(given.value("policy", "keep"), {"keep", "drop", "disconnect", "block"}), given.contains("filter")};
     std::uint64_t worker = 0;
     const std::uint64_t cookie = broker.add(Subscriber(broker, perform, call));
     check(eb_pubsub_subscribe(broker.handle, topic.data(), topic.size(), name.data(), name.size(), cookie,

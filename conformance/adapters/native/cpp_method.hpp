@@ -142,7 +142,6 @@ template <typename Options>
 void read_limits(const json &given, Options &options) {
     options.max_payload = given.value("max_payload", options.max_payload);
     options.binary = given.value("binary", false);
-    options.kafka_limits = given.value("kafka_limits", false);
 }
 
 /// Reads the options of a constructor that takes an integer and options.
@@ -150,6 +149,7 @@ inline eventbroker::BrokerOptions broker_limits(const json &arguments) {
     eventbroker::BrokerOptions options;
     if (arguments.size() > 1) {
         read_limits(arguments[1], options);
+        options.kafka_limits = arguments[1].value("kafka_limits", false);
         options.max_bytes = arguments[1].value("max_bytes", options.max_bytes);
     }
     return options;

@@ -50,7 +50,13 @@ struct PubSubTarget : Received, PubSub {
         : PubSub(options), idle_timeout(options.dispatcher == Dispatcher::synchronous ? 0 : 60000) {}
     PubSubTarget(const PubSubTarget &) = delete;
     PubSubTarget &operator=(const PubSubTarget &) = delete;
-    ~PubSubTarget() { gates.open_all(); }
+    ~PubSubTarget() {
+        end_case();
+        try {
+            drain();                     // ends the back-offs, for which closing would wait
+        } catch (const closed_error &) { // the case has closed the broker
+        }
+    }
 
     std::chrono::milliseconds idle_timeout; // of wait_idle; 0 if nobody else drains
 };
@@ -104,6 +110,7 @@ const Operations<PubSubTarget> pubsub_operations = {
     {"calls_of", calls_of},
     {"filter_calls", filter_calls},
     {"redeliver", method(&PubSub::redeliver)},
+    {"discard", method(&PubSub::discard)},
     {"status", method(&PubSub::status)},
     {"gate", [](PubSubTarget &broker, const json &call, Span &) { return broker.gates.gate(call); }},
     {"reached", [](PubSubTarget &broker, const json &call, Span &) { return broker.gates.reached(call); }},
@@ -120,7 +127,9 @@ json subscribe(PubSubTarget &broker, const json &call, Span &) {
     };
     Subscriber subscriber(broker, perform, call);
     SubscribeOptions options;
-    options.policy = choose<Policy>(given.value("policy", "drop"), {"drop", "disconnect", "block"});
+    if (given.contains("policy")) {
+        options.policy = choose<Policy>(given["policy"], {"keep", "drop", "disconnect", "block"});
+    }
     if (given.contains("group")) {
         options.group = String(given["group"]).bytes();
     }

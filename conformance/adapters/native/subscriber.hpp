@@ -5,6 +5,7 @@
 #include "gates.hpp"
 
 #include <algorithm>
+#include <atomic>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -36,6 +37,13 @@ class Calls {
 
 /// What the handlers and the filters of a broker have got, and the gates at which they wait.
 struct Received {
+    /// Makes filters and handlers accept every message, because closing delivers the messages that wait.
+    void end_case() {
+        is_over = true;
+        gates.open_all();
+    }
+
+    std::atomic<bool> is_over{false};
     Calls by_handlers, by_filters;
     Gates gates;
 };
@@ -53,7 +61,7 @@ class Subscriber {
     /// Returns whether the filter accepts the payload, or throws if the case says so.
     [[nodiscard]] bool accepts(const json &topic, std::int64_t offset, const json &payload,
                                std::int64_t attempt) const {
-        if (filter_.is_null()) {
+        if (filter_.is_null() || received_.is_over) {
             return true;
         }
         received_.by_filters.add(topic, name_, {offset, payload, attempt});
@@ -66,6 +74,9 @@ class Subscriber {
 
     /// Follows the first rule for the payload that has not been used up. Returns whether to confirm the message.
     bool handle(const json &topic, std::int64_t offset, const json &payload, std::int64_t attempt) {
+        if (received_.is_over) {
+            return true;
+        }
         received_.by_handlers.add(topic, name_, {offset, payload, attempt});
         for (json &rule : rules_) {
             if (rule.value("match", payload) == payload && rule.value("times", 1) != 0) {
@@ -86,7 +97,7 @@ class Subscriber {
             } catch (const std::exception &) { // the handler continues
             }
         }
-        const json result = rule.value("ret", json(true));
+        const json result = received_.is_over ? json(true) : rule.value("ret", json(true)); // a gate may have opened
         return result == "throw" ? throw std::runtime_error("the handler throws") : result.get<bool>();
     }
 

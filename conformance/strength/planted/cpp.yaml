@@ -18,7 +18,6 @@ bindings/cpp/include/eventbroker/options.hpp:
   - {what: at takes 0 for the default, at: '«option && value == 0»', to: 'false', test: Stub.ZeroIsNotTheDefault}
   - {what: connect drops max_payload, at: '= «given.max_payload»;', to: '0', test: Stub.Connect}
   - {what: connect drops binary, at: '= «given.binary»;', to: 'false', test: Stub.Connect}
-  - {what: connect drops kafka_limits, at: '«given.kafka_limits»', to: 'false', test: Stub.Connect}
   - {what: connect drops max_bytes, at: '= «given.max_bytes»;', to: '0', test: Stub.Connect}
   - {what: connect timeout is too short, at: '«zero_if_omitted("timeout", given.timeout)»', to: «» / 1000, test: Stub.Connect}
   - {what: connect takes timeout for lease, at: '«given.lease»', to: given.timeout, test: Stub.Connect}
@@ -26,7 +25,8 @@ bindings/cpp/include/eventbroker/options.hpp:
   - {what: connect drops ca, at: '«Text(given.ca).size()»', to: '0', test: Stub.Connect}
   - {what: connect drops certificate, at: '«Text(given.certificate).size()»', to: '0', test: Stub.Connect}
   - {what: connect takes certificate for key, at: '«given.key».data()', to: given.certificate, test: Stub.Connect}
-  - {what: default max_payload is too large, at: '= «EB_EVENT_DEFAULT_PAYLOAD»', to: EB_EVENT_MAX_PAYLOAD}
+  - {what: default max_payload is too large, at: 'std::int64_t max_payload = «0»', to: EB_EVENT_MAX_PAYLOAD}
+  - {what: default max_payload of message is too small, at: 'std::int64_t max_payload = «0»', to: EB_EVENT_DEFAULT_PAYLOAD}
   - {what: connect sets max_bytes, at: 'std::int64_t max_bytes = «0»', to: '1', test: Stub.Connect}
   - {what: at does not create by default, at: 'create = «true»', to: 'false'}
   - {what: at syncs by default, at: 'bool sync = «false»', to: 'true', test: Stub.At}
@@ -279,7 +279,6 @@ bindings/cpp/include/eventbroker/held_record.hpp:
 bindings/cpp/include/eventbroker/message.hpp:
   - {what: message connect max_attempts is off by one, after: eb_message_connect(, at: '«max_attempts.value("max_attempts")»', to: «» + 1, test: Stub.Connect}
   - {what: message connect takes url for name, after: eb_message_connect(, at: '«name».data()', to: url, test: Stub.Connect}
-  - {what: message connect_existing demands the default max_payload, at: 'given.max_payload = «0»;', to: given.max_payload, test: Stub.ConnectExisting}
   - {what: message connect_existing drops its options, after: 'MessageBroker connect_existing(', at: 'convert(«options»)', to: ConnectOptions(), test: Stub.ConnectExisting}
   - {what: message poll payload ends at a NUL, at: '«std::string(next(header.payload_len))»', to: 'std::string(«».c_str())'}
 
@@ -296,6 +295,8 @@ bindings/cpp/include/eventbroker/pubsub.hpp:
   - {what: pubsub drops sync, at: '(«options.sync»,', to: 'false', test: Stub.PubSubOptions}
   - {what: pubsub drops sync_sends, at: '«options.sync_sends»', to: 'true', test: Stub.PubSubOptions}
   - {what: pubsub lacks sync_sends by default, at: 'sync_sends = «true»', to: 'false', test: Stub.PubSubOptions}
+  - {what: default max_payload of pubsub is too small, at: 'max_payload = «0»', to: '1024'}
+  - {what: the default policy drops, at: 'policy = Policy::«keep»', to: drop}
   - {what: subscribe allows a filter in a group, at: 'options.filter ? «1»', to: '0'}
   - {what: subscribe drops filter, at: '«std::move(options.filter)»', to: Filter()}
   - {what: pubsub wait_idle timeout is too short, at: '«detail::check_time("timeout", timeout).count()»', to: «» / 1000, test: Stub.Timeouts}
@@ -305,6 +306,7 @@ bindings/cpp/include/eventbroker/pubsub.hpp:
   - {what: pubsub backup cuts the path short, at: '«path.size()»', to: «» - 1, test: Stub.PubSubBackup}
 
 bindings/cpp/include/eventbroker/host.hpp:
+  - {what: pubsub close delivers nothing, at: 'try { «finish()»;', to: void()}
   - {what: pubsub close does not wait for its warning, at: '«write_log(nullptr)»', to: void(), test: Stub.ClosingWaitsForTheLoggerUnlessItIsBehind}
 
 bindings/cpp/include/eventbroker/delivery.hpp:

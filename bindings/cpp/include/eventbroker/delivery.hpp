@@ -46,7 +46,8 @@ class DeliveryFrame {
     }
 
   private:
-    static constexpr std::size_t units = (EB_MAX_KAFKA_NAME + EB_PUBSUB_MAX_PAYLOAD) / sizeof(eb_pubsub_delivery) + 2;
+    static constexpr std::size_t units =
+        (EB_PUBSUB_MAX_IDENTIFIER + EB_PUBSUB_MAX_PAYLOAD) / sizeof(eb_pubsub_delivery) + 2;
 
     std::unique_ptr<eb_pubsub_delivery[]> units_{new eb_pubsub_delivery[units]}; // make_unique would clear it
 };
@@ -64,7 +65,7 @@ inline std::int64_t call_subscriber(std::shared_ptr<const Subscriber> &&found, c
     if (subscriber->filter && !subscriber->has_ended && !subscriber->filter(message)) {
         return EB_PUBSUB_FILTERED;
     }
-    if (subscriber->has_ended) { // last, because unsubscribe may have returned since the delivery was taken (PS-08)
+    if (subscriber->has_ended) { // last, because unsubscribe or close may have returned meanwhile (PS-08)
         return EB_PUBSUB_NOT_CALLED;
     }
     return subscriber->handler(message) ? EB_PUBSUB_CONFIRMED : EB_PUBSUB_FAILED;
@@ -113,10 +114,10 @@ void settle_with(DeliveryFrame &frame, Settled &settled, Call call) {
     }
 }
 
-/// The deliveries of one drain. A Walk converts to false with lanes and pool, where drain() delivers nothing.
+/// The deliveries of one drain. A Walk converts to false if the library has given none, as with lanes and pool.
 class Walk {
   public:
-    explicit Walk(std::uint64_t broker) { check(eb_pubsub_drain(broker, &walk_)); }
+    explicit Walk(std::uint64_t walk) noexcept : walk_(walk) {}
     Walk(const Walk &) = delete;
     Walk &operator=(const Walk &) = delete;
     ~Walk() { eb_pubsub_end(walk_); }
@@ -129,7 +130,7 @@ class Walk {
     }
 
   private:
-    std::uint64_t walk_ = 0;
+    std::uint64_t walk_;
 };
 
 /// Returns whether the broker's file could not be changed. Then only one subscription is affected.
@@ -138,8 +139,10 @@ inline bool is_file_error(std::int64_t status) noexcept {
 }
 
 /// Calls the handlers for all deliveries of the walk, and returns how many messages were confirmed. If the
-/// broker's file cannot be changed, it continues with the other subscriptions and throws the error at the end.
-inline std::int64_t drain(Walk &walk, Handlers &handlers) {
+/// broker's file cannot be changed, it continues with the other subscriptions and throws the error at the end. It calls
+/// release_ended() after the walk if subscriptions have ended.
+template <typename Release>
+std::int64_t drain(Walk &walk, Handlers &handlers, Release release_ended) {
     DeliveryFrame frame;
     std::int64_t confirmed = 0;
     std::exception_ptr failure;
@@ -150,7 +153,9 @@ inline std::int64_t drain(Walk &walk, Handlers &handlers) {
             confirmed += settled.confirmed;
             status = settled.status;
         } else if (!is_file_error(status)) {
-            if (status != EB_CLOSED) { // a handler may have closed the broker
+            if (status == EB_PUBSUB_ENDED) {
+                release_ended();
+            } else if (status != EB_CLOSED) { // a handler may have closed the broker
                 check(status);
             }
             break;

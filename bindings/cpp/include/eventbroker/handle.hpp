@@ -7,6 +7,7 @@
 
 #include <atomic>
 #include <cstdint>
+#include <type_traits>
 
 namespace eventbroker {
 inline namespace EVENTBROKER_RELEASE {
@@ -67,7 +68,7 @@ class Owner : public Handle<Close> {
     }
 
   protected:
-    /// Returns the option max_payload, or its highest value if the broker is borrowed.
+    /// Returns an EventBroker's option max_payload, or its highest value if the broker is borrowed.
     [[nodiscard]] std::int64_t payload_limit() const noexcept { return payload_limit_; }
 
     /// Creates a broker in memory.
@@ -76,7 +77,7 @@ class Owner : public Handle<Close> {
         : Owner(open(create, argument, options), options) {}
 
     /// Returns a broker that owns the handle.
-    static Broker adopt(std::uint64_t handle, std::int64_t max_payload) noexcept {
+    static Broker adopt(std::uint64_t handle, std::int64_t max_payload = 0) noexcept {
         return Broker(Owner(handle, BrokerOptions{max_payload}));
     }
 
@@ -90,7 +91,14 @@ class Owner : public Handle<Close> {
     template <typename Options>
     static std::uint64_t open(Create<Options> create, std::int64_t argument, const BrokerOptions &given) {
         require_abi(eb_abi_version());
-        const Options options{sizeof(Options), given.max_payload, given.binary, given.kafka_limits, given.max_bytes};
+        Options options{};
+        options.size = sizeof options;
+        options.max_payload = given.max_payload;
+        options.binary = given.binary;
+        options.max_bytes = given.max_bytes;
+        if constexpr (std::is_same_v<Options, eb_event_options>) {
+            options.kafka_limits = given.kafka_limits;
+        }
         std::uint64_t handle = 0;
         check(create(argument, &options, &handle));
         return handle;

@@ -47,8 +47,7 @@ namespace detail {
 /// The functions of a subscription. A call that has begun may go on after the subscription has ended.
 struct Subscriber {
     Handler handler;
-    Filter filter;            ///< may be empty
-    std::uint64_t cookie = 0; ///< set by Handlers::add
+    Filter filter; ///< may be empty
     std::atomic<bool> has_ended{false};
 };
 
@@ -57,18 +56,35 @@ struct Subscriber {
 /// Destroying a subscriber may call code of the user, so that never happens under the lock.
 class Handlers {
   public:
-    /// Adds a subscriber, and gives it a new cookie. Other languages in this process use cookies from 1.
-    void add(const std::shared_ptr<Subscriber> &subscriber) {
+    using Subscribers = std::unordered_map<std::uint64_t, std::shared_ptr<Subscriber>>;
+
+    /// Adds a subscriber, and returns its new cookie.
+    std::uint64_t add(const std::shared_ptr<Subscriber> &subscriber) {
         const std::lock_guard guard(mutex_);
-        subscriber->cookie = next_cookie_++;
-        subscribers_.emplace(subscriber->cookie, subscriber);
+        subscribers_.emplace(next_cookie_, subscriber);
+        return next_cookie_++;
     }
 
-    /// Marks the subscriber as ended, and removes it if it was added. The caller holds a reference to it.
-    void end(Subscriber &subscriber) noexcept {
-        subscriber.has_ended = true;
+    /// Marks the subscriber as ended, removes it and returns it. Returns null if the cookie is unknown.
+    std::shared_ptr<Subscriber> end(std::uint64_t cookie) noexcept {
         const std::lock_guard guard(mutex_);
-        subscribers_.erase(subscriber.cookie);
+        const auto entry = subscribers_.extract(cookie);
+        if (!entry) {
+            return nullptr;
+        }
+        entry.mapped()->has_ended = true;
+        return entry.mapped();
+    }
+
+    /// Does the same as end() for all subscribers, because the broker is closed.
+    Subscribers end_all() noexcept {
+        Subscribers removed;
+        const std::lock_guard guard(mutex_);
+        removed.swap(subscribers_);
+        for (const auto &entry : removed) {
+            entry.second->has_ended = true;
+        }
+        return removed;
     }
 
     /// Returns the subscriber, or null if it has ended.
@@ -78,19 +94,11 @@ class Handlers {
         return entry == subscribers_.end() ? nullptr : entry->second;
     }
 
-    /// Removes all subscribers, because the broker is closed.
-    void clear() noexcept {
-        Subscribers removed;
-        const std::lock_guard guard(mutex_);
-        removed.swap(subscribers_);
-    }
-
   private:
-    using Subscribers = std::unordered_map<std::uint64_t, std::shared_ptr<const Subscriber>>;
-
     std::mutex mutex_; // guards all members
     Subscribers subscribers_;
-    std::uint64_t next_cookie_ = std::uint64_t{1} << 63;
+    // Other languages in this process count from 1, and eb_pubsub_ended reports cookies through INT64_MAX.
+    std::uint64_t next_cookie_ = std::uint64_t{1} << 62;
 };
 
 } // namespace detail

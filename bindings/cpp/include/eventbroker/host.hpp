@@ -14,8 +14,6 @@
 #include <exception>
 #include <memory>
 #include <mutex>
-#include <string>
-#include <unordered_map>
 #include <utility>
 
 namespace eventbroker {
@@ -24,13 +22,13 @@ namespace detail {
 
 /// A worker of the C interface, for a lane or the pool. Its threads share this object.
 struct Worker {
-    explicit Worker(std::shared_ptr<const Subscriber> of_lane) : subscriber(std::move(of_lane)) {}
+    Worker() = default;
     Worker(const Worker &) = delete;
     Worker &operator=(const Worker &) = delete;
     ~Worker() { eb_pubsub_end(handle); }
 
     std::uint64_t handle = 0;
-    std::shared_ptr<const Subscriber> subscriber; ///< the subscriber of the lane; null for the pool
+    std::weak_ptr<const Subscriber> subscriber; ///< saves a lane the lock of Handlers; empty for the pool
 };
 
 /// A broker with its handlers and threads. The threads share this object, because it may outlive its PubSub: a
@@ -44,8 +42,9 @@ class Host : public std::enable_shared_from_this<Host> {
     /// Creates the broker and starts the threads of a pool. Call open() once, and end() later, even if open() throws.
     void open(const eb_pubsub_options &options) {
         check(eb_pubsub_new(&options, &broker_));
+        eb_pubsub_ended(broker_); // makes the library collect cookies
         lanes_ = options.dispatcher == EB_PUBSUB_LANES;
-        const auto pool = std::make_shared<Worker>(nullptr);
+        const auto pool = std::make_shared<Worker>();
         for (std::int64_t threads = check(eb_pubsub_pool(broker_, &pool->handle)); threads > 0; --threads) {
             start(pool);
         }
@@ -55,88 +54,112 @@ class Host : public std::enable_shared_from_this<Host> {
 
     void subscribe(Text topic, Text name, const std::shared_ptr<Subscriber> &subscriber,
                    const eb_pubsub_subscription &options) {
-        threads_.reap();
-        std::shared_ptr<Subscriber> earlier; // destroyed without the lock
-        const std::lock_guard registration(registration_);
-        const auto [entry, is_new] = by_name_.try_emplace(key_of(topic, name));
+        const std::uint64_t cookie = handlers_.add(subscriber); // first, because a delivery may come at once
         try {
             if (lanes_) {
-                subscribe_lane(topic, name, subscriber, options);
+                subscribe_lane(topic, name, subscriber, cookie, options);
             } else {
-                handlers_.add(subscriber); // before subscribing, because a delivery may come at once
-                check(eb_pubsub_subscribe(broker_, topic.data(), topic.size(), name.data(), name.size(),
-                                          subscriber->cookie, &options, nullptr));
+                check(eb_pubsub_subscribe(broker_, topic.data(), topic.size(), name.data(), name.size(), cookie,
+                                          &options, nullptr));
             }
         } catch (...) {
-            handlers_.end(*subscriber);
-            if (is_new) {
-                by_name_.erase(entry);
-            }
+            handlers_.end(cookie);
             throw;
         }
-        earlier = std::exchange(entry->second, subscriber).lock();
-        if (earlier) { // its subscription was disconnected
-            handlers_.end(*earlier);
+        release_ended();
+    }
+
+    /// Ends and releases the subscribers whose subscriptions have ended (PS-23). When it returns, all of them are
+    /// marked as ended, also those whose cookies another thread has taken.
+    void release_ended() noexcept {
+        for (;;) {
+            std::shared_ptr<Subscriber> ended; // destroyed without the lock
+            const std::lock_guard registration(registration_);
+            const std::int64_t cookie = eb_pubsub_ended(broker_);
+            if (cookie <= 0) {
+                return;
+            }
+            ended = handlers_.end(static_cast<std::uint64_t>(cookie));
         }
     }
 
-    bool unsubscribe(Text topic, Text name) {
-        std::shared_ptr<Subscriber> subscriber; // destroyed without the lock
-        const std::string key = key_of(topic, name);
-        const std::lock_guard registration(registration_);
-        const bool ended =
-            check(eb_pubsub_unsubscribe(broker_, topic.data(), topic.size(), name.data(), name.size())) == 1;
-        if (const auto entry = by_name_.extract(key)) {
-            subscriber = entry.mapped().lock();
-        }
-        if (subscriber) {
-            handlers_.end(*subscriber);
-        }
-        return ended;
+    /// Calls the handlers with the messages of the walk, on this thread.
+    std::int64_t drain(Walk &walk) {
+        return detail::drain(walk, handlers_, [this] { release_ended(); });
     }
 
-    /// Calls the handlers with all waiting messages, on this thread.
-    std::int64_t drain(Walk &walk) { return detail::drain(walk, handlers_); }
-
-    /// Closes the broker. Inside a handler, close() does not wait. Elsewhere it waits for the running handlers and
-    /// the threads, except for those that have exceeded handler_timeout.
-    void close() {
-        if (threads_.is_forked()) {
-            return;
+    /// Lets the handlers get the messages that wait, and closes the broker (PS-22). Inside a handler, close() does not
+    /// wait. Elsewhere it waits for the running handlers and the threads, except for those that have exceeded
+    /// handler_timeout.
+    ///
+    /// It sets the owner's handle to 0 between these steps, unless an earlier call has done so. That call may have come
+    /// from a handler that has destroyed the owner. Only the first call throws the error of the broker's file.
+    void close(std::atomic<std::uint64_t> &handle) {
+        try {
+            finish();
+        } catch (...) { // for example, a handler has ended the thread
+            close_now(handle);
+            throw;
         }
-        eb_pubsub_close(broker_, 0);
-        write_log(nullptr); // for the warning about lost messages
-        std::int64_t status = EB_TIMED_OUT;
-        while (status == EB_TIMED_OUT) {
-            status = eb_pubsub_close(broker_, EB_PUBSUB_MAX_TIMEOUT);
-        }
-        // First, because the destructors of handlers may call the library, which replaces the message.
-        const std::exception_ptr error = status == EB_OK ? nullptr : error_of(status);
-        if (handlers_entered == 0) {
-            handlers_.clear();
-            threads_.finish();
-        }
-        if (error) {
+        if (const std::exception_ptr error = close_now(handle)) {
             std::rethrow_exception(error);
         }
     }
 
     /// Closes the broker for the destructor of PubSub. Threads that are still running end by themselves.
-    void end() noexcept {
-        if (threads_.is_forked()) {
-            threads_.forget();
-            return;
-        }
+    void end(std::atomic<std::uint64_t> &handle) noexcept {
         try {
-            close();
+            if (std::uncaught_exceptions() > exceptions_) {
+                close_now(handle);
+            } else {
+                close(handle);
+            }
         } catch (const std::exception &) { // a destructor cannot report it
         }
-        threads_.abandon();
+        threads_.is_forked() ? threads_.forget() : threads_.abandon();
     }
 
   private:
-    /// The caller has validated the names, so neither has a slash.
-    static std::string key_of(Text topic, Text name) { return topic.string() + '/' + name.string(); }
+    void finish() {
+        if (threads_.is_forked()) {
+            return;
+        }
+        const bool may_wait = handlers_entered == 0;
+        for (;;) {
+            std::uint64_t given = 0;
+            const std::int64_t status = eb_pubsub_finish(broker_, may_wait ? EB_PUBSUB_MAX_TIMEOUT : 0, &given);
+            if (status == 1) {
+                Walk walk(given);
+                drain(walk);
+            } else if (status != EB_TIMED_OUT || !may_wait) {
+                return;
+            }
+        }
+    }
+
+    /// Does the same as close() without the messages that wait, and returns the error, or null.
+    std::exception_ptr close_now(std::atomic<std::uint64_t> &handle) {
+        const bool is_first = !is_closed_.exchange(true);
+        if (is_first) {
+            handle = 0;
+        }
+        if (threads_.is_forked()) {
+            return nullptr;
+        }
+        eb_pubsub_close(broker_, 0);
+        // Destroyed last, because the destructors of handlers may call the library, which replaces the error's message.
+        const Handlers::Subscribers ended = handlers_.end_all();
+        write_log(nullptr); // for the warning about lost messages
+        std::int64_t status = EB_TIMED_OUT;
+        while (status == EB_TIMED_OUT) {
+            status = eb_pubsub_close(broker_, EB_PUBSUB_MAX_TIMEOUT);
+        }
+        const std::exception_ptr error = is_first && status != EB_OK ? error_of(status) : nullptr;
+        if (handlers_entered == 0) {
+            threads_.finish();
+        }
+        return error;
+    }
 
     /// The memory of a thread. It is allocated before the thread starts, so that the caller gets std::bad_alloc.
     struct Workspace {
@@ -146,10 +169,12 @@ class Host : public std::enable_shared_from_this<Host> {
 
     /// Starts the thread first, so that every subscription has one. If subscribing fails, the thread ends.
     void subscribe_lane(Text topic, Text name, const std::shared_ptr<const Subscriber> &subscriber,
-                        const eb_pubsub_subscription &options) {
-        const auto lane = std::make_shared<Worker>(subscriber);
+                        std::uint64_t cookie, const eb_pubsub_subscription &options) {
+        const auto lane = std::make_shared<Worker>();
+        lane->subscriber = subscriber;
+        const std::lock_guard registration(registration_);
         start(lane);
-        check(eb_pubsub_subscribe(broker_, topic.data(), topic.size(), name.data(), name.size(), 0, &options,
+        check(eb_pubsub_subscribe(broker_, topic.data(), topic.size(), name.data(), name.size(), cookie, &options,
                                   &lane->handle));
     }
 
@@ -162,7 +187,6 @@ class Host : public std::enable_shared_from_this<Host> {
 
     /// Starts another thread. If the system has none left, replaces_missing() will keep an existing thread instead.
     void start_another(const std::shared_ptr<Worker> &worker) noexcept {
-        threads_.reap();
         try {
             start(worker);
         } catch (const std::exception &) {
@@ -192,17 +216,20 @@ class Host : public std::enable_shared_from_this<Host> {
             const std::int64_t taken =
                 eb_pubsub_wait(worker->handle, EB_PUBSUB_MAX_TIMEOUT, frame.data(), DeliveryFrame::size());
             if (taken != 1) {
-                return taken == 0;
+                const Inside inside; // a handler may own the PubSub, whose destructor must not wait for this thread
+                release_ended();
+                return taken == 0 || taken == EB_PUBSUB_ENDED;
             }
         }
-        // Before find(), because close() removes all handlers and then joins the threads that call no handler.
+        // Before the subscriber is checked, because close() ends all subscribers and then joins the threads that
+        // call no handler.
         thread.calling = true;
         if (frame->start_worker == 1) {
             start_another(worker);
         }
         settle_with(frame, workspace.settled, [&] {
             const Calling calling(thread);
-            return call_subscriber(worker->subscriber ? worker->subscriber : handlers_.find(frame->cookie), frame);
+            return call_subscriber(lanes_ ? worker->subscriber.lock() : handlers_.find(frame->cookie), frame);
         });
         return workspace.settled.status != 0 || replaces_missing();
     }
@@ -234,9 +261,11 @@ class Host : public std::enable_shared_from_this<Host> {
     Handlers handlers_;
     Threads threads_;
     std::atomic<int> missing_{0};
+    std::atomic<bool> is_closed_{false};
+    const int exceptions_ = std::uncaught_exceptions(); // a destructor may create a broker while the stack unwinds
 
-    std::mutex registration_; // guards by_name_; held while a subscription begins or ends
-    std::unordered_map<std::string, std::weak_ptr<Subscriber>> by_name_; // a lane or handlers_ owns the subscriber
+    // Held while a lane gets its handle, and from taking an ended cookie until its subscriber is marked.
+    std::mutex registration_;
 };
 
 } // namespace detail

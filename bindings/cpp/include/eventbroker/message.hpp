@@ -65,8 +65,8 @@ inline std::ostream &operator<<(std::ostream &out, const Delivery &delivery) {
 /// - internal_error if the library has a defect
 /// - std::bad_alloc
 ///
-/// The names of topics and groups have 1 to 64 characters: letters A-Z and a-z, digits, _ and -.
-/// BrokerOptions::kafka_limits allows more.
+/// The names of topics and groups have 1 to 249 characters: letters A-Z and a-z, digits, dots, _ and -. "." and ".."
+/// are not names.
 ///
 /// Any number of threads may use the same object. Each call is atomic, and no call blocks. But do not
 /// move or destroy the object during another call.
@@ -81,8 +81,8 @@ class MessageBroker : public detail::Owner<MessageBroker, eb_message_close> {
         : Owner(eb_message_new, max_attempts.value("max_attempts"), options) {}
 
     /// Connects to the message broker with this name in a cluster. The URL names one NATS server, or several with
-    /// commas. The first client creates the broker; later ones must give the same max_attempts and BrokerOptions.
-    /// EventBroker::at describes the errors of a cluster.
+    /// commas. The first client creates the broker; later ones must give the same max_attempts and BrokerOptions,
+    /// but may leave max_payload at 0. EventBroker::at describes the errors of a cluster.
     [[nodiscard]] static MessageBroker connect(Text url, Text name, Integer max_attempts,
                                                const ConnectOptions &options = {}) {
         detail::require_abi(eb_abi_version());
@@ -90,23 +90,18 @@ class MessageBroker : public detail::Owner<MessageBroker, eb_message_close> {
         std::uint64_t opened = 0;
         detail::check(eb_message_connect(url.data(), url.size(), name.data(), name.size(),
                                          max_attempts.value("max_attempts"), &given, &opened));
-        return adopt(opened, given.max_payload);
+        return adopt(opened);
     }
 
     /// Does the same as connect(), but takes max_attempts and the BrokerOptions from the cluster. Only BrokerOptions
     /// that differ from their defaults must match. Throws std::invalid_argument if no client has created the broker.
     [[nodiscard]] static MessageBroker connect_existing(Text url, Text name, const ConnectOptions &options = {}) {
         detail::require_abi(eb_abi_version());
-        eb_connect_options given = detail::convert(options);
-        if (given.max_payload == Options{}.max_payload) { // the library takes only 0 for "not set"
-            given.max_payload = 0;
-        }
-        eb_message_options adopted{};
-        adopted.size = sizeof adopted;
+        const eb_connect_options given = detail::convert(options);
         std::uint64_t opened = 0;
         detail::check(
-            eb_message_connect_existing(url.data(), url.size(), name.data(), name.size(), &given, &adopted, &opened));
-        return adopt(opened, adopted.max_payload);
+            eb_message_connect_existing(url.data(), url.size(), name.data(), name.size(), &given, nullptr, &opened));
+        return adopt(opened);
     }
 
     /// Adds an empty topic and returns true. If the topic exists, it returns false and changes nothing.

@@ -15,7 +15,8 @@ namespace eventbroker {
 inline namespace EVENTBROKER_RELEASE {
 namespace detail {
 
-/// The threads that a broker has started and not joined.
+/// The threads that a broker has started and not joined. A thread that ends joins the thread that has ended before it,
+/// so at most one ended thread keeps its stack.
 class Threads {
   public:
     class Thread {
@@ -27,7 +28,6 @@ class Threads {
         friend Threads;
 
         std::thread thread_;
-        bool ended_ = false; // guarded by mutex_
     };
 
     Threads() = default;
@@ -40,42 +40,46 @@ class Threads {
     template <typename Body>
     bool start(Body body) {
         std::list<Thread> fresh(1);
-        Thread &thread = fresh.front();
+        const auto thread = fresh.begin();
         const std::lock_guard guard(mutex_);
         if (ending_) {
             return false;
         }
-        thread.thread_ = std::thread([this, &thread, body = std::move(body)]() mutable {
+        thread->thread_ = std::thread([this, thread, body = std::move(body)]() mutable {
             const Ending ending(*this, thread);
-            body(thread);
+            body(*thread);
         });
         threads_.splice(threads_.end(), fresh);
         return true;
     }
 
-    /// Joins the threads that have ended, without waiting.
-    void reap() noexcept {
-        join([](const Thread &thread) { return thread.ended_; });
-    }
-
     /// Makes start() do nothing from now on, and joins all threads except the caller's thread and those that are
     /// calling a handler.
     void finish() noexcept {
+        std::list<Thread> chosen;
         {
             const std::lock_guard guard(mutex_);
-            ending_ = true;
+            begin_ending();
+            for (auto thread = threads_.begin(); thread != threads_.end();) {
+                const auto next = std::next(thread);
+                const bool is_own = thread->thread_.get_id() == std::this_thread::get_id();
+                if (thread->thread_.joinable() && !thread->calling && !is_own) { // not joinable after abandon()
+                    chosen.splice(chosen.end(), threads_, thread);
+                }
+                thread = next;
+            }
         }
-        join([](const Thread &thread) {
-            return !thread.calling && thread.thread_.get_id() != std::this_thread::get_id();
-        });
+        join(chosen);
     }
 
     /// Makes start() do nothing from now on, and lets the existing threads end by themselves.
     void abandon() noexcept {
         const std::lock_guard guard(mutex_);
-        ending_ = true;
+        begin_ending();
         for (Thread &thread : threads_) {
-            thread.thread_.detach();
+            if (thread.thread_.joinable()) {
+                thread.thread_.detach();
+            }
         }
     }
 
@@ -83,46 +87,57 @@ class Threads {
     [[nodiscard]] bool is_forked() const noexcept { return process_.is_forked(); }
 
     /// Drops all threads without joining or detaching them, because they do not exist in a forked child.
-    void forget() noexcept { ::new (std::nothrow) std::list<Thread>(std::move(threads_)); }
+    void forget() noexcept {
+        begin_ending();
+        ::new (std::nothrow) std::list<Thread>(std::move(threads_));
+    }
 
   private:
-    /// Marks the thread as ended when its body returns.
+    using Entry = std::list<Thread>::iterator;
+
+    /// Retires the thread when its body returns.
     class Ending {
       public:
-        Ending(Threads &threads, Thread &thread) : threads_(threads), thread_(thread) {}
+        Ending(Threads &threads, Entry thread) : threads_(threads), thread_(thread) {}
         Ending(const Ending &) = delete;
         Ending &operator=(const Ending &) = delete;
-        ~Ending() {
-            const std::lock_guard guard(threads_.mutex_);
-            thread_.ended_ = true;
-        }
+        ~Ending() { threads_.retire(thread_); }
 
       private:
         Threads &threads_;
-        Thread &thread_;
+        Entry thread_;
     };
 
-    template <typename Which>
-    void join(Which which) {
-        std::list<Thread> chosen;
+    /// Makes the caller's thread the last ended thread, and joins its predecessor.
+    void retire(Entry thread) noexcept {
+        std::list<Thread> earlier;
         {
             const std::lock_guard guard(mutex_);
-            for (auto thread = threads_.begin(); thread != threads_.end();) {
-                const auto next = std::next(thread);
-                if (thread->thread_.joinable() && which(*thread)) { // not after abandon()
-                    chosen.splice(chosen.end(), threads_, thread);
-                }
-                thread = next;
+            if (ending_) { // finish() may have taken the entry
+                return;
             }
+            earlier.swap(last_ended_);
+            last_ended_.splice(last_ended_.end(), threads_, thread);
         }
-        for (Thread &thread : chosen) {
+        join(earlier);
+    }
+
+    /// Leaves all threads to finish() and abandon(). The caller holds mutex_, or is the only thread.
+    void begin_ending() noexcept {
+        ending_ = true;
+        threads_.splice(threads_.end(), last_ended_);
+    }
+
+    static void join(std::list<Thread> &threads) noexcept {
+        for (Thread &thread : threads) {
             thread.thread_.join();
         }
     }
 
     const Process process_{};
-    std::mutex mutex_; // guards threads_ and ending_
+    std::mutex mutex_; // guards the rest
     std::list<Thread> threads_;
+    std::list<Thread> last_ended_; // at most one thread, whose body has returned
     bool ending_ = false;
 };
 
