@@ -54,7 +54,7 @@ final class PubSubTarget extends GateTarget {
             if (field.equals("filter")) {
                 options.filter(message -> {
                     filterCalls(topic, name).add(received(message));
-                    return accepts(fields.getAsJsonObject(field), message.payload());
+                    return ended.isDone() || accepts(fields.getAsJsonObject(field), message.payload());
                 });
             } else {
                 Reflection.call(options, field, List.of(fields.get(field)));
@@ -92,6 +92,18 @@ final class PubSubTarget extends GateTarget {
         return filterCalls.computeIfAbsent(Arrays.asList(topic, name), _ -> new ConcurrentLinkedQueue<>());
     }
 
+    /** Makes filters and handlers accept every message first, because close delivers the messages that wait. */
+    @Override
+    void end() throws Exception {
+        ended.complete(null);
+        try {
+            broker.drain(); // ends the back-offs, for which close would wait
+        } catch (IllegalStateException _) {
+            // The case has closed the broker.
+        }
+        super.end();
+    }
+
     private static List<Object> received(PubSub.Message message) {
         return List.of(message.offset(), message.payload(), message.attempt());
     }
@@ -100,13 +112,16 @@ final class PubSubTarget extends GateTarget {
         var rules = new Rules(list);
         return (topic, message) -> {
             callsOf(topic, name).add(received(message));
-            return follow(rules.choose(message.payload()));
+            return ended.isDone() || follow(rules.choose(message.payload()));
         };
     }
 
     private boolean follow(JsonObject rule) {
         if (rule.has("do")) {
             Calls.inTurn(this, rule.get("do"));
+        }
+        if (ended.isDone()) { // the end of the case has opened a gate
+            return true;
         }
         if (Rules.ends(rule, "throw")) {
             throw new RuntimeException("the handler throws");

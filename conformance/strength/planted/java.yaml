@@ -53,13 +53,11 @@ bindings/java/src/main/java/io/github/eventbroker/BrokerOptions.java:
 bindings/java/src/main/java/io/github/eventbroker/ConnectOptions.java:
   - {what: connect drops max_payload, after: 'long write(', at: '«limits.maxPayload»', to: '0', test: OptionsTest#connect}
   - {what: connect takes kafka_limits for binary, at: '«limits.binary»,', to: limits.kafkaLimits, test: OptionsTest#connect}
-  - {what: connect drops kafka_limits, at: '«limits.kafkaLimits»', to: 0L, test: OptionsTest#connect}
   - {what: connect drops max_bytes, after: 'long write(', at: '«limits.maxBytes»', to: 0L, test: OptionsTest#connect}
   - {what: connect timeout is too short, after: 'long write(', at: '«timeout»', to: timeout / 1000, test: OptionsTest#connect}
   - {what: connect takes timeout for lease, after: 'long write(', at: '«lease»', to: timeout, test: OptionsTest#connect}
   - {what: connect timeout is too short by default, after: 'long write(', at: '«timeout»', to: '«» == 0 ? 3000 : «»', test: OptionsTest#connectDefaults}
   - {what: connect lease is too short by default, after: 'long write(', at: '«lease»', to: '«» == 0 ? 2000 : «»', test: OptionsTest#connectDefaults}
-  - {what: connect has kafka_limits by default, at: 'limits = «new BrokerOptions()»', to: «».kafkaLimits(true), test: OptionsTest#connectDefaults}
   - {what: connect drops credentials, after: 'long write(', at: 'c.copy("credentials", «credentials»)', to: 'null', test: OptionsTest#connect}
   - {what: connect drops ca, after: 'long write(', at: 'c.copy("ca", «ca»)', to: 'null', test: OptionsTest#connect}
   - {what: connect takes key for certificate, after: 'long write(', at: 'c.copy("certificate", «certificate»)', to: key, test: OptionsTest#connect}
@@ -342,6 +340,7 @@ bindings/java/src/main/java/io/github/eventbroker/PubSubOptions.java:
   - {what: pubsub drops sync_sends, at: '«syncSends» ?', to: 'true', test: OptionsTest#syncOff}
   - {what: pubsub lacks sync_sends by default, at: 'syncSends = «true»', to: 'false', test: OptionsTest#pubSubDefaults}
 bindings/java/src/main/java/io/github/eventbroker/SubscribeOptions.java:
+  - {what: the default policy drops, at: 'PubSub.Policy.«KEEP»;', to: DROP}
   - {what: subscribe hides filter from the library, at: '«filter == null»', to: 'true'}
 bindings/java/src/main/java/io/github/eventbroker/PubSub.java:
   - {what: pubsub block_timeout is too short, at: '«Check.notNull("options", options).blockTimeout»', to: «» / 1000, test: TimeoutTest#publishing}
@@ -352,6 +351,7 @@ bindings/java/src/main/java/io/github/eventbroker/PubSub.java:
   - {what: pubsub seek offset has 32 bits, at: 'c.pubsubSeek(topic, name, «offset»)', to: (int) offset}
   - {what: pubsub dead_letters drops error, at: 'attempts, «texts.text(headers.int32())»', to: «».repeat(0)}
   - {what: pubsub backup writes another file, at: '«Check.path("path", path)»', to: «» + "2", test: PubSubTest#aFileKeepsTheState}
+  - {what: pubsub close delivers nothing, at: '«!borrowed» &&', to: 'false'}
   - {what: pubsub close drops log, at: 'c.pubsubClose(«0»)', to: 'c.nextLog(0, 0) * 0'}
 bindings/java/src/main/java/io/github/eventbroker/Subscriptions.java:
   - {what: subscribe drops filter, at: '«options.filter»', to: 'null'}

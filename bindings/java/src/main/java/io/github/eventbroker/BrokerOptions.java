@@ -15,8 +15,8 @@ public final class BrokerOptions {
     public BrokerOptions() {}
 
     /**
-     * Sets the most bytes of a payload with its key and headers, up to 1,048,576. The default, 0, means 1,048,576 with
-     * {@link EventBroker#at}, and 1,024 with a constructor or {@link MessageBroker#connect}.
+     * Sets the most bytes of a payload with its key and headers, up to 1,048,576. The default, 0, means 1,048,576, but
+     * 1,024 with a constructor of {@link EventBroker}.
      */
     public BrokerOptions maxPayload(int maxPayload) {
         this.maxPayload = maxPayload;
@@ -31,8 +31,10 @@ public final class BrokerOptions {
     }
 
     /**
-     * Allows the names that Kafka allows: up to 249 characters, also with dots, except for "." and "..". It also allows
-     * partitions with more than 1,000 records. A broker that {@link EventBroker#at} creates always allows both.
+     * Lets an {@link EventBroker} have partitions with more than 1,000 records, and the names that Kafka allows: up to
+     * 249 characters, also with dots, except for "." and "..". A broker that {@link EventBroker#at} creates always
+     * allows both. The option has no effect on a {@link MessageBroker} or a {@link PubSub}, which always allow these
+     * names.
      */
     public BrokerOptions kafkaLimits(boolean kafkaLimits) {
         this.kafkaLimits = kafkaLimits ? 1 : 0;
@@ -53,16 +55,19 @@ public final class BrokerOptions {
         return maxPayload == 0 ? Abi.EVENT_DEFAULT_PAYLOAD : maxPayload;
     }
 
+    /** Leaves out kafkaLimits, because only the constructor of EventBroker reads it. */
     BrokerOptions copy() {
-        var copy = new BrokerOptions()
-                .maxPayload(maxPayload)
-                .kafkaLimits(kafkaLimits == 1)
-                .maxBytes(maxBytes);
+        var copy = new BrokerOptions().maxPayload(maxPayload).maxBytes(maxBytes);
         return binaryIfSet == 0 ? copy : copy.binary(binary == 1);
     }
 
-    /** Writes eb_event_options or eb_message_options. */
+    /** Writes eb_event_options. */
     long write(Call c) throws Throwable {
         return c.options(maxPayload, binary, kafkaLimits, maxBytes);
+    }
+
+    /** Writes eb_message_options. */
+    long writeForMessageBroker(Call c) throws Throwable {
+        return c.options(maxPayload, binary, maxBytes);
     }
 }

@@ -40,7 +40,8 @@ public final class ConnectOptions {
      * defaults: payloads of text with up to 1 MiB, and 256 MiB in all, but no such limit in a file. {@link
      * BrokerOptions#kafkaLimits} has no effect, because a new broker always has them.
      *
-     * <p>With {@link MessageBroker#connect}, all clients must give the same limits.
+     * <p>With {@link MessageBroker#connect}, all clients must give the same limits, but a {@link
+     * BrokerOptions#maxPayload} of 0 accepts the limit of a broker that exists.
      */
     public ConnectOptions limits(BrokerOptions limits) {
         this.limits = Check.notNull("limits", limits).copy();
@@ -141,7 +142,6 @@ public final class ConnectOptions {
         return c.options(
                 limits.maxPayload,
                 limits.binary,
-                limits.kafkaLimits,
                 timeout,
                 lease,
                 c.copy("credentials", credentials),

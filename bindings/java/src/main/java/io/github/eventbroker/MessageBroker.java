@@ -45,7 +45,8 @@ public final class MessageBroker implements AutoCloseable {
     /** Creates a broker with other limits. */
     public MessageBroker(int maxAttempts, BrokerOptions options) {
         Check.notNull("options", options);
-        handle = Handle.open(c -> c.messageNew(maxAttempts, options.write(c), c.output()), Call::messageClose);
+        handle = Handle.open(
+                c -> c.messageNew(maxAttempts, options.writeForMessageBroker(c), c.output()), Call::messageClose);
     }
 
     private MessageBroker(Handle handle) {

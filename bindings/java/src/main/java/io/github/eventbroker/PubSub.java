@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -69,7 +70,7 @@ public final class PubSub implements AutoCloseable {
      * then after twice as long each time, up to ten seconds. They keep the JVM alive until you close the broker.
      */
     public enum Dispatcher { // in the order of eb_pubsub_dispatcher
-        /** The thread that calls {@link #drain}. */
+        /** The thread that calls {@link #drain} or {@link #close}. */
         SYNCHRONOUS,
         /** A platform thread for each subscription. */
         LANES,
@@ -77,13 +78,15 @@ public final class PubSub implements AutoCloseable {
         POOL
     }
 
-    /** Decides what happens if a full topic must remove a message that a subscription has not processed. */
+    /** Decides what happens if a subscription falls more than the topic's {@code retain} messages behind. */
     public enum Policy { // in the order of eb_pubsub_policy
-        /** The subscription skips the message. */
+        /** The topic keeps the messages until the subscription has processed them. */
+        KEEP,
+        /** The subscription skips the oldest messages. */
         DROP,
         /** The subscription ends. */
         DISCONNECT,
-        /** The message remains, and publishers wait. This needs lanes or a pool. */
+        /** Publishers wait. This needs lanes or a pool. */
         BLOCK
     }
 
@@ -93,7 +96,7 @@ public final class PubSub implements AutoCloseable {
     private final boolean borrowed;
     private final Map<String, Lock> turns = new ConcurrentHashMap<>(); // topic => held by the first waiting publisher
 
-    /** Creates a broker in memory, whose handlers run in {@link #drain}. */
+    /** Creates a broker in memory, whose handlers run in {@link #drain} and {@link #close}. */
     public PubSub() {
         this(new PubSubOptions());
     }
@@ -112,9 +115,10 @@ public final class PubSub implements AutoCloseable {
         subscriptions = new Subscriptions(handle, options.dispatcher == Dispatcher.LANES);
         try {
             subscriptions.startLog();
+            subscriptions.releaseEnded(); // makes the library collect cookies
             subscriptions.startPool();
         } catch (OutOfMemoryError e) { // the system has no thread left
-            close();
+            closeNow();
             throw e;
         }
     }
@@ -146,7 +150,10 @@ public final class PubSub implements AutoCloseable {
         return createTopic(topic, 0);
     }
 
-    /** Adds a topic that keeps only its last {@code retain} messages, or all for 0. */
+    /**
+     * Adds a topic that keeps its last {@code retain} messages, or all for 0. It keeps earlier messages until the
+     * subscriptions with {@link Policy#KEEP} have processed them.
+     */
     public boolean createTopic(String topic, int retain) {
         return handle.call(c -> c.pubsubCreateTopic(topic, retain) == 1);
     }
@@ -169,7 +176,11 @@ public final class PubSub implements AutoCloseable {
      * its offset and dead letters. A running handler continues to its end, and no handler begins after that.
      */
     public boolean unsubscribe(String topic, String name) {
-        return subscriptions.remove(topic, name);
+        boolean removed = handle.call(c -> c.pubsubUnsubscribe(topic, name) == 1);
+        if (!borrowed) { // the owner needs the cookies
+            subscriptions.releaseEnded();
+        }
+        return removed;
     }
 
     /**
@@ -182,7 +193,8 @@ public final class PubSub implements AutoCloseable {
      */
     public long publish(String topic, String payload) {
         try {
-            return handle.call(c -> c.pubsubPublish(topic, payload));
+            ExecutorService holder = Subscriptions.holder();
+            return holder == null ? tryPublish(topic, payload) : Wait.on(holder, () -> tryPublish(topic, payload));
         } catch (TimedOutException _) {
             try {
                 return publishInTurn(topic, payload);
@@ -213,7 +225,7 @@ public final class PubSub implements AutoCloseable {
     }
 
     /**
-     * Waits until no subscription has a message left. With lanes and pool, call it before {@link #close}.
+     * Waits until no subscription has a message left.
      *
      * @throws TimedOutException after the timeout; the message says which subscriptions have messages
      */
@@ -224,8 +236,8 @@ public final class PubSub implements AutoCloseable {
     }
 
     /**
-     * Makes a subscription, or its group, continue at a retained message or at the end of the topic. Returns false if
-     * the subscription does not exist.
+     * Makes a subscription, or its group, continue at a message that is kept for it, or at the end of the topic.
+     * Returns false if the subscription does not exist.
      */
     public boolean seek(String topic, String name, long offset) {
         return handle.call(c -> c.pubsubSeek(topic, name, offset) == 1);
@@ -256,6 +268,11 @@ public final class PubSub implements AutoCloseable {
         return handle.call(c -> (int) c.pubsubRedeliver(topic, name));
     }
 
+    /** Deletes all dead letters of a subscription, or of its group, and returns their number. */
+    public int discard(String topic, String name) {
+        return handle.call(c -> (int) c.pubsubDiscard(topic, name));
+    }
+
     /** Returns the status of a subscription. */
     public Status status(String topic, String name) {
         return handle.call(c -> {
@@ -278,17 +295,40 @@ public final class PubSub implements AutoCloseable {
     }
 
     /**
-     * Closes the broker, and waits for the running handlers, unless they have exceeded their timeout. It then waits up
-     * to 10 seconds until their failures are logged. An interrupt ends the wait, and remains set. Waiting messages are
-     * not handled, so call {@link #waitIdle} first. Lanes and pools without a file log a warning if they are not idle.
-     * Closing twice is allowed.
+     * Delivers the messages that wait, and closes the broker. With a file, the messages stay there instead.
+     *
+     * <p>All methods work until the handlers have got the messages that were published before, and those that they
+     * publish. Retries and the messages of other threads get as much time again, but at least a second. With {@link
+     * Dispatcher#SYNCHRONOUS}, the handlers run on this thread, and get the same message at most three times; an {@link
+     * Error} of a handler ends that, and is thrown when the broker is closed. A warning counts the messages that are
+     * left.
+     *
+     * <p>Then no other handler begins. The call waits for the running handlers, unless they have exceeded their
+     * timeout, and up to 10 seconds until their failures are logged. An interrupt closes the broker at once, and
+     * remains set. Inside a handler, the call does not wait; it then delivers only with {@link Dispatcher#SYNCHRONOUS},
+     * and only if this broker has no running handler. Closing twice is allowed. If the garbage collector closes a
+     * forgotten broker, it delivers nothing.
      *
      * @throws StorageException from the first call, if the broker's file may lack changes
      */
     @Override
     public void close() {
+        try {
+            if (!borrowed && !handle.isClosed()) {
+                subscriptions.finish();
+            }
+        } finally {
+            closeNow();
+        }
+    }
+
+    private void closeNow() {
         boolean first = !handle.isClosed();
-        handle.close();
+        try {
+            handle.close();
+        } finally {
+            subscriptions.endAll();
+        }
         if (borrowed || Subscriptions.isInsideHandler()) {
             return;
         }
@@ -326,6 +366,10 @@ public final class PubSub implements AutoCloseable {
         return null;
     }
 
+    private long tryPublish(String topic, String payload) {
+        return handle.call(c -> c.pubsubPublish(topic, payload));
+    }
+
     /** Waits for room in a queue, because platform threads would otherwise always be faster than virtual threads. */
     private long publishInTurn(String topic, String payload) throws InterruptedException {
         if (borrowed && !Subscriptions.isInsideHandler()) { // only the library knows the timeout
@@ -334,7 +378,7 @@ public final class PubSub implements AutoCloseable {
         Deadline deadline = deadline(blockTimeout);
         Lock turn = turns.computeIfAbsent(topic, _ -> new ReentrantLock(true));
         if (!turn.tryLock(deadline.millisLeft(), TimeUnit.MILLISECONDS)) {
-            return handle.call(c -> c.pubsubPublish(topic, payload));
+            return tryPublish(topic, payload);
         }
         try {
             return Wait.inSlices(

@@ -54,7 +54,7 @@ public final class PubSubOptions {
         return this;
     }
 
-    /** Sets the limits for payloads and names. */
+    /** Sets the limits for payloads. By default, a payload is text of up to 1 MiB. */
     public PubSubOptions limits(BrokerOptions limits) {
         if (Check.notNull("limits", limits).maxBytes != 0) {
             throw Check.invalid("max_bytes", "is only for the event broker and the message broker");
@@ -97,7 +97,6 @@ public final class PubSubOptions {
                 c.copy("path", path),
                 c.copiedLength(),
                 sync ? 1 : syncSends ? Abi.SYNC_SENDS : Abi.OFF,
-                limits.binary,
-                limits.kafkaLimits);
+                limits.binary);
     }
 }

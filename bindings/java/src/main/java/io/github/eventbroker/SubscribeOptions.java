@@ -6,7 +6,7 @@ import java.util.function.Predicate;
 public final class SubscribeOptions {
     Predicate<PubSub.Message> filter;
     private String group;
-    private PubSub.Policy policy = PubSub.Policy.DROP;
+    private PubSub.Policy policy = PubSub.Policy.KEEP;
 
     /** Creates the default options. */
     public SubscribeOptions() {}
@@ -26,7 +26,7 @@ public final class SubscribeOptions {
         return this;
     }
 
-    /** Sets the policy, by default {@link PubSub.Policy#DROP}. All members of a group must have the same policy. */
+    /** Sets the policy, by default {@link PubSub.Policy#KEEP}. All members of a group must have the same policy. */
     public SubscribeOptions policy(PubSub.Policy policy) {
         this.policy = Check.notNull("policy", policy);
         return this;

@@ -3,15 +3,16 @@ package io.github.eventbroker;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import java.lang.ref.Reference;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
@@ -19,10 +20,7 @@ import java.util.function.Predicate;
 
 /** The handlers of a PubSub, and the threads that take deliveries from the library and call the handlers. */
 final class Subscriptions {
-    private record Key(String topic, String name) {}
-
-    private record Subscription(
-            long cookie, Predicate<PubSub.Message> filter, PubSub.Subscriber handler, AtomicBoolean ended) {}
+    private record Subscription(Predicate<PubSub.Message> filter, PubSub.Subscriber handler, AtomicBoolean ended) {}
 
     /** The subscription is null if it has ended. */
     private record Delivery(Subscription subscription, boolean startWorker, String topic, PubSub.Message message) {}
@@ -40,6 +38,11 @@ final class Subscriptions {
         Delivery next; // what the last confirmation has taken, until its handler is called
         volatile boolean dropped;
         Slot outer; // on a virtual thread, the drain whose handler has called this drain; may be null
+        ExecutorService holder; // takes the deliveries in place of a virtual thread that closes; may be null
+
+        <T> T call(long handle, Call.Body<T> body) {
+            return holder == null ? Call.run(handle, body) : Wait.on(holder, () -> Call.run(handle, body));
+        }
 
         /** Begins a delivery, which has failed unless its handler says otherwise. */
         void begin() {
@@ -71,10 +74,9 @@ final class Subscriptions {
     // creates a standby before its first handler can change them.
     private final Queue<Thread> standbys = new ConcurrentLinkedQueue<>();
 
-    private final Lock lock = new ReentrantLock(); // guards all changes of the fields below
-    private final Map<Key, Subscription> byName = new HashMap<>();
     private final Map<Long, Subscription> byCookie = new ConcurrentHashMap<>();
-    private long lastCookie;
+    private final AtomicLong lastCookie = new AtomicLong();
+    private final Lock releasing = new ReentrantLock(); // held from taking an ended cookie until its end is marked
 
     Subscriptions(Handle broker, boolean lanes) {
         this.broker = broker;
@@ -88,6 +90,18 @@ final class Subscriptions {
     /** Returns whether the library may take a carrier for the thread of a handler. */
     static boolean mayHoldCarriers() {
         return VIRTUAL_DRAINS.get() > 0;
+    }
+
+    /** Returns the helper that holds this thread's delivery and must make its publishes, or null; see finish. */
+    static ExecutorService holder() {
+        if (mayHoldCarriers() && Thread.currentThread().isVirtual()) {
+            for (Slot slot = VIRTUAL_DRAIN.get(); slot != null; slot = slot.outer) {
+                if (slot.holder != null) {
+                    return slot.holder;
+                }
+            }
+        }
+        return null;
     }
 
     /** Makes close end the wait of the sender, if this virtual thread is in a handler. */
@@ -115,31 +129,45 @@ final class Subscriptions {
         if (lanes) { // first, so that every subscription has its thread
             newThread(topic + "-" + name, () -> work(lane.join())).start();
         }
-        lock.lock();
-        long cookie = ++lastCookie;
+        long cookie = lastCookie.incrementAndGet();
         try {
-            var added = new Subscription(cookie, options.filter, handler, new AtomicBoolean());
-            byCookie.put(cookie, added); // first, because a delivery may come at once
+            // First, because a delivery may come at once.
+            byCookie.put(cookie, new Subscription(options.filter, handler, new AtomicBoolean()));
             lane.complete(broker.call(
                     Handle.numberFrom(c -> c.pubsubSubscribe(topic, name, cookie, options.write(c), c.output()))));
-            forget(byName.put(new Key(topic, name), added)); // an earlier subscription that was disconnected
         } catch (RuntimeException e) {
             byCookie.remove(cookie);
             throw e;
         } finally {
             lane.complete(0L); // after a failure, the thread gets a closed handle and ends
-            lock.unlock();
+        }
+        releaseEnded();
+    }
+
+    /**
+     * Ends and releases the subscriptions that the library has ended (PS-23). When it returns, all of them are marked
+     * as ended, also those whose cookies another thread has taken.
+     */
+    void releaseEnded() {
+        releasing.lock();
+        try {
+            for (long cookie; (cookie = Call.run(broker.number, Call::pubsubEnded)) > 0; ) {
+                end(cookie);
+            }
+        } catch (IllegalStateException _) {
+            // The broker is closed, and endAll releases the rest.
+        } finally {
+            releasing.unlock();
         }
     }
 
-    boolean remove(String topic, String name) {
-        lock.lock();
+    /** Ends and releases all subscriptions, because the broker is closed. */
+    void endAll() {
+        releasing.lock(); // another thread may have removed a subscription, and not marked it yet
         try {
-            boolean removed = broker.call(c -> c.pubsubUnsubscribe(topic, name) == 1);
-            forget(byName.remove(new Key(topic, name)));
-            return removed;
+            byCookie.keySet().forEach(this::end);
         } finally {
-            lock.unlock();
+            releasing.unlock();
         }
     }
 
@@ -147,11 +175,50 @@ final class Subscriptions {
      * Calls the handlers on this thread. If the file fails, it goes on with the other subscriptions and throws later.
      */
     int drain() {
-        var slot = new Slot();
+        return walk(new Slot(), Handle.numberFrom(c -> c.pubsubDrain(c.output())));
+    }
+
+    /**
+     * Lets the handlers get the messages that wait (PS-22). An interrupt ends that, and remains set.
+     *
+     * <p>The library waits for what the handlers publish, and recognises them by the thread that has taken the
+     * delivery. A virtual thread shares and changes its carrier, so a helper takes its deliveries and publishes for it.
+     */
+    void finish() {
+        boolean mayWait = !isInsideHandler();
+        Call.Body<Long> begin = c -> c.pubsubFinish(mayWait ? Wait.SLICE : 0, c.output()) == 1
+                ? c.read().int64()
+                : 0;
+        ExecutorService holder = Thread.currentThread().isVirtual() ? Wait.newHelper() : null;
+        try {
+            // The library cannot tell that a virtual thread is in a handler, and would give walks beside running calls.
+            while (!Thread.currentThread().isInterrupted() && (mayWait || slots.isEmpty())) {
+                var slot = new Slot();
+                slot.holder = holder;
+                try {
+                    walk(slot, begin);
+                    if (slot.walk == 0) {
+                        return;
+                    }
+                } catch (TimedOutException _) {
+                    if (!mayWait) {
+                        return;
+                    }
+                }
+            }
+        } finally {
+            if (holder != null) {
+                holder.shutdown();
+            }
+        }
+    }
+
+    /** Delivers the walk whose handle begin returns, unless that is 0. Returns how many messages were confirmed. */
+    private int walk(Slot slot, Call.Body<Long> begin) {
         try {
             slots.add(slot);
             settleDropped();
-            slot.walk = broker.call(Handle.numberFrom(c -> c.pubsubDrain(c.output())));
+            slot.walk = slot.call(broker.number, begin);
             if (slot.walk == 0) {
                 return 0;
             }
@@ -253,6 +320,7 @@ final class Subscriptions {
                 Wait.forMemory();
             } catch (IllegalStateException _) {
                 Call.run(worker, Call::pubsubEnd);
+                releaseEnded();
                 return;
             }
         }
@@ -285,8 +353,12 @@ final class Subscriptions {
             return next;
         }
         slot.begin();
-        return Call.run(source, c -> {
-            if (call.apply(c) == 0) {
+        return slot.call(source, c -> {
+            long status = call.apply(c);
+            if (status == Abi.PUBSUB_ENDED) {
+                releaseEnded();
+            }
+            if (status != 1) {
                 return null;
             }
             slot.token = Libc.MEMORY.get(JAVA_LONG, c.output()); // before anything needs the heap
@@ -338,7 +410,7 @@ final class Subscriptions {
         try {
             if (subscription.filter != null && !subscription.filter.test(delivery.message)) {
                 slot.outcome = Abi.PUBSUB_FILTERED;
-            } else if (subscription.ended.get()) { // again, because unsubscribe may have returned meanwhile (PS-08)
+            } else if (subscription.ended.get()) { // again, because unsubscribe or close may have returned (PS-08)
                 slot.outcome = Abi.PUBSUB_NOT_CALLED;
             } else if (subscription.handler.onMessage(delivery.topic, delivery.message)) {
                 slot.outcome = Abi.PUBSUB_CONFIRMED;
@@ -366,7 +438,7 @@ final class Subscriptions {
 
     /** Confirms the delivery, and takes the next one if the library has it ready. */
     private boolean confirm(Slot slot) {
-        return Call.run(slot.token, c -> {
+        return slot.call(slot.token, c -> {
             long status = c.pubsubConfirm();
             if (status == HAS_NEXT) {
                 slot.begin(); // before anything needs the heap, because the token now stands for the next message
@@ -425,10 +497,10 @@ final class Subscriptions {
         return slot.called ? "the handler did not return true" : "no heap or stack was left to call the handler";
     }
 
-    private void forget(Subscription subscription) {
+    private void end(long cookie) {
+        Subscription subscription = byCookie.remove(cookie);
         if (subscription != null) {
             subscription.ended.set(true);
-            byCookie.remove(subscription.cookie);
         }
     }
 

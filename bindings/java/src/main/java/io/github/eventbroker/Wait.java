@@ -14,7 +14,7 @@ import java.util.function.Supplier;
  * carrier. So the user's threads mostly wait in Java: here, or for records and room in {@link Poller}.
  */
 final class Wait {
-    private static final long SLICE = 20; // milliseconds in the library, and so the longest delay of an interrupt
+    static final long SLICE = 20; // milliseconds in the library, and so the longest delay of an interrupt
     private static final long LONGEST_SLEEP = 250; // long, because on a cluster each attempt adds to the log
 
     private static final ExecutorService HELPERS =
@@ -99,7 +99,21 @@ final class Wait {
 
     /** Makes the call on a helper thread, and waits for its end. An interrupt runs cancel, and remains set. */
     static <T> T onHelper(Supplier<T> call, Runnable cancel) {
-        Future<T> future = HELPERS.submit(call::get);
+        return on(HELPERS, call, cancel);
+    }
+
+    /** Returns a helper that makes all its calls on the same platform thread. Shut it down after the last call. */
+    static ExecutorService newHelper() {
+        return Executors.newSingleThreadExecutor(daemon("eventbroker-call").factory());
+    }
+
+    /** Makes the call on this helper, or on the current thread if the helper is null. An interrupt remains set. */
+    static <T> T on(ExecutorService helper, Supplier<T> call) {
+        return helper == null ? call.get() : on(helper, call, () -> {});
+    }
+
+    private static <T> T on(ExecutorService helper, Supplier<T> call, Runnable cancel) {
+        Future<T> future = helper.submit(call::get);
         boolean interrupted = false;
         try {
             while (true) {

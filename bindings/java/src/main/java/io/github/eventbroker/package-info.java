@@ -18,8 +18,9 @@
  * <p><b>Limits.</b> In a broker that {@link EventBroker#at} has created, a record has up to 1 MiB of text in UTF-8,
  * with its key and headers, and a partition holds 1,000,000 records. In memory and in a cluster, the broker is full at
  * 256 MiB. {@link ConnectOptions} change these limits. Names of topics, groups and members have 1 to 249 characters:
- * letters A-Z and a-z, digits, dots, _ and -. With a constructor or {@link MessageBroker#connect}, a record has up to
- * 1,024 bytes, and a name up to 64 characters without dots, unless you pass {@link BrokerOptions}.
+ * letters A-Z and a-z, digits, dots, _ and -. {@link MessageBroker} and {@link PubSub} allow the same names, and
+ * payloads of up to 1 MiB. With a constructor of {@link EventBroker}, a record has up to 1,024 bytes, and a name up to
+ * 64 characters without dots, unless you pass {@link BrokerOptions}.
  *
  * <p><b>Values.</b> Durations are rounded up to milliseconds, and may be up to 24 hours, unless a method allows more.
  * The options of a service refuse a duration between 0 and 1 ms. Results are immutable, or copies. A method reads its

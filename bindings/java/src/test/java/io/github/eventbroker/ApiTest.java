@@ -365,13 +365,30 @@ class ApiTest {
 
     @Test
     void optionsCopyTheirLimits() {
-        var limits = new BrokerOptions().maxPayload(2000).binary(true).kafkaLimits(true);
+        var limits = new BrokerOptions().maxPayload(2000).binary(true);
         var options = new PubSubOptions().limits(limits);
-        limits.maxPayload(1).binary(false).kafkaLimits(false);
+        limits.maxPayload(1).binary(false);
         try (var pubsub = new PubSub(options)) {
             pubsub.createTopic("a.b");
             assertEquals(
                     0, pubsub.publish("a.b", Bytes.asString(new byte[] {-1}).repeat(2000)));
+        }
+    }
+
+    @Test
+    void aMessageBrokerTakesTheLongestNamesAndPayloads() {
+        String name = "a." + "b".repeat(247);
+        String longest = "x".repeat(1 << 20);
+        try (var messages = new MessageBroker(1, new BrokerOptions().kafkaLimits(true));
+                var limited = new MessageBroker(1, new BrokerOptions().maxPayload(1024))) {
+            messages.createTopic(name);
+            messages.publish(name, longest);
+            messages.publish(name, "kafkaLimits is not taken for maxBytes");
+            assertEquals(new MessageBroker.Delivery(name, 0, longest, 1), messages.poll(name, name));
+            messages.nack(name, name, 0, 1);
+            assertEquals(List.of(new MessageBroker.DeadLetter(name, 0, longest, 1)), messages.deadLetters(name, name));
+            limited.createTopic("t");
+            assertRefuses("payload: .*", () -> limited.publish("t", "x".repeat(1025)));
         }
     }
 

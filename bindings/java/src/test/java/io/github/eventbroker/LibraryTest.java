@@ -88,7 +88,7 @@ class LibraryTest {
 
     /** The handler of the first message fills the heap, so that the second message does not fit. */
     static void aLaneWaitsForMemory() throws Exception {
-        var limits = new BrokerOptions().binary(true).maxPayload(1 << 20);
+        var limits = new BrokerOptions().binary(true);
         var options = new PubSubOptions()
                 .dispatcher(PubSub.Dispatcher.LANES)
                 .maxAttempts(1)

@@ -92,13 +92,12 @@ class OptionsTest {
                 .ca(Path.of("/ca.pem"))
                 .certificate(Path.of("/client.pem"), Path.of("/client.key"));
         for (boolean binary : new boolean[] {false, true}) {
-            options.limits(limits.binary(binary).kafkaLimits(!binary));
+            options.limits(limits.binary(binary).kafkaLimits(true));
             Call.run(
                     0,
                     c -> new Struct(options.write(c))
                             .has("max_payload", 5000)
                             .has("binary", binary ? 1 : 0)
-                            .has("kafka_limits", binary ? 0 : 1)
                             .has("timeout", 3000)
                             .has("lease", 4000)
                             .has("credentials", Path.of("/user.creds"))
@@ -116,7 +115,6 @@ class OptionsTest {
                 c -> new Struct(new ConnectOptions().write(c))
                         .has("max_payload", 0)
                         .has("binary", 0)
-                        .has("kafka_limits", 0)
                         .has("timeout", 0)
                         .has("lease", 0)
                         .has("credentials", "")
@@ -163,7 +161,6 @@ class OptionsTest {
                         .has("max_payload", 0)
                         .has("path", "")
                         .has("sync", Abi.SYNC_SENDS)
-                        .has("binary", 0)
-                        .has("kafka_limits", 0));
+                        .has("binary", 0));
     }
 }

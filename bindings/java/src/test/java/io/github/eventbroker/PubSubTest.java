@@ -196,6 +196,26 @@ class PubSubTest {
         assertEquals(0, handled.get());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"SYNCHRONOUS", "LANES", "POOL"})
+    void theLongestNamesAndPayloadsNeedNoOption(String dispatcher) throws Exception {
+        open(with(dispatcher).maxAttempts(1));
+        String name = "a." + "b".repeat(247);
+        String longest = "x".repeat(1 << 20);
+        broker.createTopic(name);
+        broker.subscribe(
+                name,
+                name,
+                (topic, message) -> !(topic.equals(name) && message.payload().equals(longest)));
+        broker.publish(name, "short");
+        broker.publish(name, longest);
+        broker.drain();
+        broker.waitIdle(HANG_LIMIT);
+        assertEquals(
+                List.of(new PubSub.DeadLetter(name, 1, longest, 1, "the handler did not return true")),
+                broker.deadLetters(name, name));
+    }
+
     @Test
     void anInterruptEndsDrainBeforeTheNextMessage() {
         open(new PubSubOptions());
