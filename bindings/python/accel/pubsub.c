@@ -12,6 +12,8 @@ enum { HAS_NEXT = 2 };                                             /* a result o
  * Subscriber.conclude at least once for this many messages. */
 #define LONGEST_TURN 1024
 
+#define FIRST_TEXT_SIZE 1280 /* bytes for a topic and a payload; the buffer grows if they need more */
+
 /* The state of deliver_all. The references are borrowed. */
 typedef struct {
     PyObject *subscribers; /* cookie => Subscriber */
@@ -21,6 +23,7 @@ typedef struct {
     int64_t size; /* of the buffer at delivery */
     int64_t confirmed;
     int64_t status;     /* of the last settlement */
+    int has_slept;      /* see Receiver.deliver */
     int is_interrupted; /* whether a signal handler has raised an exception, which is no failure of a handler */
 
     /* deliver_all owns these while it runs. */
@@ -115,6 +118,19 @@ static int settle(Loop *loop, PyObject *result) {
     return 1;
 }
 
+/* Confirms the delivery. Returns 0 after an exception. */
+static int confirm(Loop *loop) {
+    const int releases_lock = loop->has_slept;
+    loop->has_slept = 0;
+    /* close can return after the confirmation. It can see the flag only while this thread lacks the lock. */
+    if (releases_lock && PyObject_SetAttrString(loop->caller, "busy", Py_False) < 0)
+        return 0;
+    UNLOCKED_IF(releases_lock,
+                loop->status = library.eb_pubsub_confirm(loop->delivery->token, loop->delivery, loop->size));
+    loop->confirmed += loop->status >= 0;
+    return !releases_lock || loop->status != HAS_NEXT || PyObject_SetAttrString(loop->caller, "busy", Py_True) == 0;
+}
+
 /* Does the same as Receiver._deliver; change both together. Returns 0 after an exception, which may leave the delivery
  * unsettled. */
 static int deliver_all(Loop *loop) {
@@ -127,8 +143,7 @@ static int deliver_all(Loop *loop) {
             continue;
         }
         Py_DECREF(result);
-        loop->status = library.eb_pubsub_confirm(loop->delivery->token, loop->delivery, loop->size);
-        loop->confirmed += loop->status >= 0;
+        is_ok = confirm(loop);
     }
     Py_CLEAR(loop->ident);
     Py_CLEAR(loop->run);
@@ -145,15 +160,16 @@ static int begin(Loop *loop, PyObject *const *args, Py_ssize_t count, Py_ssize_t
     return 1;
 }
 
-/* pubsub_deliver(subscribers, caller, Message, address, size) is Receiver.deliver for the delivery at the address. */
+/* pubsub_deliver(subscribers, caller, Message, address, size, has_slept) is Receiver.deliver for the delivery at the
+ * address. */
 static PyObject *pubsub_deliver(PyObject *module, PyObject *const *args, Py_ssize_t count) {
     (void)module;
     Loop loop;
-    if (!begin(&loop, args, count, 5))
+    if (!begin(&loop, args, count, 6))
         return NULL;
     loop.delivery = PyLong_AsVoidPtr(args[3]);
     loop.size = PyLong_AsLongLong(args[4]);
-    /* close can return after the last confirmation, but it cannot see the flag before this thread runs Python code. */
+    loop.has_slept = args[5] == Py_True;
     if (PyErr_Occurred() || !deliver_all(&loop) || PyObject_SetAttrString(loop.caller, "busy", Py_False) < 0)
         return NULL;
     return Py_BuildValue("LL", (long long)loop.confirmed, (long long)loop.status);
@@ -170,9 +186,9 @@ static int allocate(Loop *loop, int64_t size) {
 }
 
 /* Delivers all messages of the walk, and ends it. Returns what pubsub_drain returns. */
-static PyObject *walk_through(Loop *loop, uint64_t walk) {
+static PyObject *walk_through(Loop *loop, uint64_t walk, PyObject *handlers) {
     int64_t taken = 1;
-    int is_ok = allocate(loop, sizeof *loop->delivery + EB_PUBSUB_MAX_IDENTIFIER + EB_PUBSUB_DEFAULT_PAYLOAD);
+    int is_ok = allocate(loop, sizeof *loop->delivery + FIRST_TEXT_SIZE);
     while (is_ok && (taken == 1 || taken == EB_BUFFER_TOO_SMALL)) {
         taken = library.eb_pubsub_next(walk, loop->delivery, loop->size);
         if (taken == EB_BUFFER_TOO_SMALL) {
@@ -182,6 +198,12 @@ static PyObject *walk_through(Loop *loop, uint64_t walk) {
             is_ok = 0;
         }
     }
+    if (is_ok && taken == EB_PUBSUB_ENDED) {
+        PyObject *none = PyObject_CallMethod(handlers, "free_ended", NULL);
+        is_ok = none != NULL;
+        Py_XDECREF(none);
+        taken = 0;
+    }
     if (taken != 0) /* otherwise the library has ended the walk */
         library.eb_pubsub_end(walk);
     PyMem_Free(loop->delivery);
@@ -189,15 +211,15 @@ static PyObject *walk_through(Loop *loop, uint64_t walk) {
     return is_ok ? PyLong_FromLongLong(has_failed ? taken : loop->confirmed) : NULL;
 }
 
-/* pubsub_drain(subscribers, caller, Message, handle) returns how many messages were confirmed, or a status. */
+/* pubsub_drain(subscribers, caller, Message, handle, handlers) returns how many messages were confirmed, or a status. */
 static PyObject *pubsub_drain(PyObject *module, PyObject *const *args, Py_ssize_t count) {
     (void)module;
     Loop loop;
     uint64_t walk = 0;
-    if (!begin(&loop, args, count, 4))
+    if (!begin(&loop, args, count, 5))
         return NULL;
     const int64_t status = library.eb_pubsub_drain(PyLong_AsUnsignedLongLongMask(args[3]), &walk);
-    return walk == 0 ? PyLong_FromLongLong(status) : walk_through(&loop, walk);
+    return walk == 0 ? PyLong_FromLongLong(status) : walk_through(&loop, walk, args[4]);
 }
 
 /* pubsub_publish(handle, binary, topic, payload) returns the offset. After a negative result, nothing has changed. */

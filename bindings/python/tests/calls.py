@@ -43,7 +43,10 @@ _NOT_CALLED = (
 )
 # These get a group of their own, so that the group of the other calls stays as it is.
 _CHANGE_GROUPS = ("create_group", "delete_group", "join", "join_with", "leave")
-_WANTED = (("retain", "max_bytes"), ("send", "payload"), ("create", "partition_count"))  # optional
+_WANTED = (  # although they are optional
+    *(("retain", "max_bytes"), ("send", "payload"), ("publish", "payload")),
+    ("create", "partition_count"),
+)
 _NEED_A_FILE = ((EventBroker, "backup"),)
 
 

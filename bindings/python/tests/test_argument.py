@@ -290,11 +290,8 @@ OPTIONS: list[tuple[Callable[..., Any], str, Any]] = [
     *((partial(kind, 1), "max_payload", "1") for kind in (EventBroker, MessageBroker)),
     *((PubSub, name, True) for name in ("dispatcher", "max_attempts", "max_payload", "path")),
     (PubSub, "sync", 0),
-    *(
-        (kind, name, 1)
-        for kind in (partial(EventBroker, 1), partial(MessageBroker, 1), PubSub)
-        for name in ("binary", "kafka_limits")
-    ),
+    *((kind, "binary", 1) for kind in (partial(EventBroker, 1), partial(MessageBroker, 1), PubSub)),
+    (partial(EventBroker, 1), "kafka_limits", 1),
     (partial(PubSub, **POOL), "workers", 1.0),
     *(
         (partial(PubSub, **POOL), name, value)

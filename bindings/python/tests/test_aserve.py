@@ -8,7 +8,6 @@ import threading
 from contextlib import nullcontext, suppress
 from functools import partial
 from typing import TYPE_CHECKING, Any
-from unittest.mock import AsyncMock
 
 import pytest
 from handlers import HANG, eventually, location
@@ -339,13 +338,9 @@ def test_a_service_that_was_not_started(broker: EventBroker) -> None:
 
 
 def test_serve_in_a_running_loop(broker: EventBroker) -> None:
-    """It warns only of async functions, and its waits can be awaited."""
+    """Its waits can be awaited."""
 
     async def main() -> None:
-        with pytest.warns(RuntimeWarning, match=r"use `async with broker\.aserve") as caught:
-            service = broker.serve("t", "h", AsyncMock())
-        assert caught[0].filename == __file__
-        await service.astop()
         loop = asyncio.get_running_loop()
         iterations = threading.Semaphore(0)
 

@@ -3,20 +3,18 @@
 import asyncio
 import re
 import threading
-import uuid
 import warnings
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
 import pytest
-from handlers import HANG, Slow, eventually, without_interrupted_attempts
+from handlers import eventually, without_interrupted_attempts
 
 from eventbroker import Message, PubSub, TimedOutError
 
 if TYPE_CHECKING:
     import subprocess
     from collections.abc import Callable
-    from pathlib import Path
 
     RunPython = Callable[..., subprocess.CompletedProcess[str]]
 
@@ -142,10 +140,11 @@ for _ in range(200):
     b.publish("u", "x")
     try: b.drain()
     except KeyboardInterrupt: pass
+b.unsubscribe("u", "a")
 """)
     expected = "ended 1\ninterrupted\nended 2\n1\n"
     assert (done.stdout, done.returncode) == (expected, 0)
-    assert without_interrupted_attempts(done.stderr) == ""
+    assert re.fullmatch("(.*by=unsubscribe.*\n)?", without_interrupted_attempts(done.stderr))
 
 
 @pytest.mark.parametrize("dispatcher", DISPATCHERS)
@@ -170,60 +169,6 @@ def test_a_handler_that_returns_none(dispatcher: Any) -> None:
     assert warning.category is RuntimeWarning
     assert str(warning.message).endswith("return True to confirm")
     assert (warning.filename, warning.lineno) == (__file__, forget.__code__.co_firstlineno)
-
-
-@pytest.mark.parametrize("has_file", [False, True])
-def test_an_async_handler_in_a_running_loop_gets_a_warning(has_file: bool, path: Path) -> None:
-    """With a file, asubscribe subscribes on a thread that has no event loop."""
-
-    def make_handler() -> Any:
-        async def handle(_: Message) -> bool:
-            return True
-
-        handle.__qualname__ = str(uuid.uuid4())  # each function gets its warning only once
-        return handle
-
-    async def main() -> None:
-        async with PubSub(dispatcher="lanes", path=path if has_file else None) as broker:
-            broker.create_topic("t")
-            await broker.asubscribe("t", "plain", lambda _: True)
-            with warnings.catch_warnings(record=True) as caught:
-                warnings.simplefilter("always")
-                broker.subscribe("t", "a", make_handler())
-                broker.subscriber("t", "b")(make_handler())
-                await broker.asubscribe("t", "c", make_handler())
-                await broker.asubscribe("t", "d", handler=make_handler())
-            assert [warning.filename for warning in caught] == [__file__] * 4
-            assert re.search("another event loop.*call_soon_threadsafe", str(caught[0].message))
-
-    asyncio.run(main())
-
-
-def leave_when_closed(broker: PubSub, slow: Slow) -> None:
-    eventually(lambda: "closed" in repr(broker))
-    slow.leave.set()
-
-
-@pytest.mark.parametrize("dispatcher", ["lanes", "pool"])
-@pytest.mark.parametrize("messages", [1, 2])
-def test_a_broker_that_is_closed_too_early(dispatcher: Any, messages: int, tmp_path: Path) -> None:
-    """There is a warning if a message is lost. One that is being handled is not."""
-    for path in (None, tmp_path / "broker"):
-        slow = Slow()
-        with warnings.catch_warnings(record=True) as caught:
-            warnings.simplefilter("always")
-            with PubSub(dispatcher=dispatcher, path=path) as broker:
-                broker.create_topic("t")
-                broker.subscribe("t", "a", slow)
-                for _ in range(messages):
-                    broker.publish("t", "x")
-                assert slow.entered.wait(HANG)
-                threading.Thread(target=leave_when_closed, args=(broker, slow)).start()
-        assert len(caught) == (messages == 2 and path is None)
-        for warning in caught:
-            assert warning.category is RuntimeWarning
-            assert "call wait_idle(timeout) before close()" in str(warning.message)
-            assert warning.filename == __file__
 
 
 @pytest.mark.parametrize("end", ["exception", "exit"])

@@ -198,13 +198,13 @@ def test_annotations_may_name_the_type_at_runtime(name: str) -> None:
 def test_kafka_limits() -> None:
     name = "a." * 124 + "b"
     given = Collector()
-    with EventBroker(1001, kafka_limits=True) as events, PubSub(kafka_limits=True) as pubsub:
+    with EventBroker(1001, kafka_limits=True) as events, PubSub() as pubsub:
         events.create(name, 1)
         assert [events.publish(name, 0, "x") for _ in range(1002)] == [*range(1001), -1]
         assert events.topic(name).join(name, name).next().records[0].topic == name
         pubsub.create_topic(name)
         pubsub.subscribe(name, name, given)
-        pubsub.publish(name, "x" * 1024)
+        pubsub.publish(name, "x" * 2**20)
         assert pubsub.drain() == 1
     assert given.messages[0].topic == name
     with pytest.raises(ValueError, match="capacity_per_partition"):

@@ -13,6 +13,7 @@ if TYPE_CHECKING:
 
 LOGGED = (  # a key in drain fails the attempt
     "handler failed: topic=t subscription=a offset=0 attempt=1 then=retry error=KeyboardInterrupt\n"
+    "records were not handled: records=1 groups=t/a\n"
 )
 
 HEAD = """
@@ -22,7 +23,7 @@ from handlers import eventually, functions_of, is_asleep, stack_of, waits, waits
 from systems import KEYS, press
 import logging; logging.disable()
 
-def waits_for_handler(thread): return functions_of(thread)[:2] == ["wait", "run"]
+def waits_for_handler(thread): return functions_of(thread)[:2] == ["_wait", "run"]
 def loop_sleeps(thread):
     selects = [frame for frame in stack_of(thread) if frame.f_code.co_name == "select"]
     return any(frame.f_locals["timeout"] != 0 for frame in selects)
@@ -60,12 +61,11 @@ p.unsubscribe("t", "a")
 
 TASKS = """
 async def handle(_): return True
+p = PubSub(); p.create_topic("t"); p.subscribe("t", "a", handle)
 async def serve():
     async with b.aserve("empty", "h", handle) as service: await service.wait()
 async def wait_after_a_handler():
-    with PubSub() as p:  # the package starts its own event loop
-        p.create_topic("t"); p.subscribe("t", "a", lambda m: handle(m))  # without the warning
-        p.publish("t", "x"); p.drain()
+    p.publish("t", "x"); p.drain()  # the package starts its own event loop
     await asyncio.Event().wait()
 
 def run(new_loop, main):

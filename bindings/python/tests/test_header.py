@@ -28,9 +28,7 @@ def test_the_types_of_choices_have_all_names() -> None:
 
 
 def test_the_brokers_can_share_code() -> None:
-    assert structs.MessageOptions._fields_ == structs.EventOptions._fields_
     assert structs.MESSAGE_HEADER_LAYOUT.format == structs.EVENT_RECORD_LAYOUT.format
-    assert constants.MESSAGE_DEFAULT_PAYLOAD == constants.EVENT_DEFAULT_PAYLOAD
     assert constants.PUBSUB_MAX_TIMEOUT == _MAX_SECONDS * 1000
 
 

@@ -19,7 +19,9 @@ from eventbroker import (
     EventBroker,
     FullError,
     Message,
+    MessageBroker,
     ProducerRecord,
+    PubSub,
 )
 
 if TYPE_CHECKING:
@@ -128,3 +130,26 @@ def test_the_error_says_which_record_is_not_json(record: Any, name: str) -> None
     for payload in ("", "{", b"\xff"):
         with pytest.raises(json.JSONDecodeError, match=f"^{name} is not JSON: "):
             record._replace(payload=payload).json()
+
+
+@pytest.mark.parametrize("binary", [False, True])
+def test_publish_takes_json(binary: Any) -> None:
+    got: list[Message[Any]] = []
+    value = {"name": "Zoë", "tags": [None]}
+    with PubSub(binary=binary) as pubsub, MessageBroker(1, binary=binary) as messages:
+        for broker in (pubsub, messages):
+            broker.create_topic("t")
+        pubsub.subscribe("t", "a", lambda message: not got.append(message))  # type: ignore[func-returns-value]
+        for broker in (pubsub, messages):
+            assert broker.publish("t", json=value) == 0
+            assert asyncio.run(broker.apublish("t", json=None)) == 1
+            with pytest.raises(TypeError, match="pass it as json="):
+                broker.publish("t", value)
+            with pytest.raises(TypeError, match="not both"):
+                broker.publish("t", b"x" if binary else "x", json=1)
+            with pytest.raises(TypeError, match="is missing"):
+                broker.publish("t")
+        delivery = messages.poll("t", "g")
+        assert delivery is not None
+        assert delivery.json() == value
+    assert [message.json() for message in got] == [value, None]

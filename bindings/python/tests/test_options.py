@@ -23,7 +23,7 @@ def test_prefetch(broker: EventBroker, method: str, options: dict[str, int]) -> 
     assert call[6].prefetch == options.get("prefetch", constants.OFF)
 
 
-LIMITS = {"max_payload": 11, "binary": True, "kafka_limits": True, "max_bytes": 12}
+LIMITS = {"max_payload": 11, "binary": True, "max_bytes": 12}
 PATHS = {"credentials": "a", "ca": "bb", "certificate": "ccc", "key": "dddd"}
 CONNECT = [
     ({}, {**dict.fromkeys(LIMITS, 0), **dict.fromkeys(PATHS), "timeout": 30_000, "lease": 10_000}),
@@ -93,7 +93,7 @@ def test_pubsub(options: dict[str, Any], expected: dict[str, Any]) -> None:
 
 
 SUBSCRIBER = [
-    ({}, {"group": None, "filtered": 0, "policy": constants.PUBSUB_DROP}),
+    ({}, {"group": None, "filtered": 0, "policy": constants.PUBSUB_KEEP}),
     ({"group": "g", "filter": bool}, {"group": b"g", "filtered": 1}),
     ({"policy": "block"}, {"policy": constants.PUBSUB_BLOCK}),
 ]

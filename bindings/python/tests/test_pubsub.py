@@ -3,7 +3,6 @@
 The corpus proves when they are called.
 """
 
-import contextlib
 import functools
 import gc
 import inspect
@@ -12,7 +11,7 @@ import weakref
 from typing import TYPE_CHECKING, Any
 
 import pytest
-from handlers import HANG, Collector, Slow, fail_first_settle, location
+from handlers import HANG, Collector, Slow, eventually, fail_first_settle, functions_of, location
 
 from eventbroker import (
     ClosedError,
@@ -271,9 +270,14 @@ def test_a_handler_that_requires_two_arguments_gets_the_topic(broker: PubSub) ->
 
     vars(function)["__signature__"] = inspect.signature(function)  # as some decorators do
 
-    @functools.wraps(function)
-    def decorated(*given: Any) -> bool:
-        return function("supplied", *given)
+    def needs_session(session: str, message: Message) -> bool:
+        return note(session, message)
+
+    def decorate(inner: Any, *supplied: object) -> Any:
+        return functools.wraps(inner)(lambda *given, **named: inner(*supplied, *given, **named))
+
+    class View:
+        show = decorate(lambda _, topic, message: note(topic, message))
 
     message = Message("t", 0, "x", 1)
     handlers: list[tuple[Any, tuple[object, ...]]] = [
@@ -285,7 +289,12 @@ def test_a_handler_that_requires_two_arguments_gets_the_topic(broker: PubSub) ->
         (functools.partial(function, "bound"), ("bound", message)),
         (lambda m, default="default": note(m, default), (message, "default")),
         (note, (message,)),
-        (decorated, ("supplied", message)),
+        (decorate(needs_session, "supplied"), ("supplied", message)),
+        (functools.wraps(function)(lambda m: function("supplied", m)), ("supplied", message)),
+        (decorate(function), ("t", message)),
+        (decorate(decorate(coroutine)), ("t", message)),
+        (View().show, ("t", message)),
+        (decorate(note), (message,)),
     ]
     for n, (handler, _) in enumerate(handlers):
         broker.subscribe("t", f"s{n}", handler, filter=bool if n % 2 else None)
@@ -424,18 +433,15 @@ def test_close_waits_for_a_call_on_another_thread(broker: PubSub) -> None:
         broker.close()
         closed.set()
 
-    borrower = PubSub.from_handle(broker.handle)
     closes = threading.Thread(target=close)
     closes.start()
-    with contextlib.suppress(ClosedError):
-        while True:  # until close has reached the library
-            borrower.offset("t", "a")
+    eventually(lambda: "finish_work" in functions_of(closes.ident))
     assert not closed.is_set()
     slow.leave.set()
     for thread in (drains, closes):
         thread.join(HANG)
     assert closed.is_set()
-    assert counts == [1]
+    assert counts == [2]
 
 
 def handler_of(owner: object) -> Callable[[Message], bool]:

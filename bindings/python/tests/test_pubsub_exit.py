@@ -1,5 +1,6 @@
 """A PubSub during Ctrl-C and at the exit of the interpreter: programs neither hang nor crash."""
 
+import re
 from typing import TYPE_CHECKING
 
 import pytest
@@ -113,7 +114,8 @@ try: b.drain()
 except TimeoutError: print(any(b.dead_letters("t", name) for name in names))
 """
     done = run_python(program, EVENTBROKER_PURE=pure)
-    assert (done.stdout, done.stderr, done.returncode) == ("False\n", "", 0)
+    assert (done.stdout, done.returncode) == ("False\n", 0)
+    assert re.fullmatch("records were not handled: .*\n", done.stderr)
 
 
 @needs_sigalrm
@@ -177,10 +179,7 @@ def test_ctrl_c_while_close_waits(run_python: RunPython, dispatcher: str) -> Non
 b = PubSub(dispatcher="{dispatcher}")
 b.create_topic("t"); b.subscribe("t", "a", hang); b.publish("t", "x")
 entered.wait(60)
-def closed():
-    try: return b.offset("t", "a") < 0
-    except ClosedError: return True
-interrupt_when(lambda main: closed() and "close_and_wait" in functions_of(main))
+interrupt_when(lambda main: "finish_work" in functions_of(main))
 try: b.close()
 except KeyboardInterrupt: print("interrupted")
 try: b.publish("t", "y")

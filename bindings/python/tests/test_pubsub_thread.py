@@ -10,7 +10,15 @@ from collections import Counter
 from typing import TYPE_CHECKING, Any
 
 import pytest
-from handlers import HANG, Collector, Slow, eventually, fail_first_settle, waits_with_timeout
+from handlers import (
+    HANG,
+    Collector,
+    Slow,
+    eventually,
+    fail_first_settle,
+    functions_of,
+    waits_with_timeout,
+)
 
 from eventbroker import ClosedError, DiskFullError, InternalError, Message, PubSub, TimedOutError
 from eventbroker._native import abi
@@ -342,9 +350,8 @@ def test_close_waits_for_calls_and_for_threads(broker: PubSub) -> None:
     closes = [threading.Thread(target=broker.close) for _ in range(3)]
     for thread in closes:
         thread.start()
-    with pytest.raises(ClosedError):
-        eventually(lambda: broker.offset("t", "slow") < 0)
-    assert all(thread.is_alive() for thread in closes)
+    eventually(lambda: all("finish_work" in functions_of(thread.ident) for thread in closes))
+    assert broker.offset("t", "slow") == 0
     slow.leave.set()
     for thread in closes:
         thread.join(HANG)

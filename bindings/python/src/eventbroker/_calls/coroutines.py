@@ -1,17 +1,18 @@
-"""Runs the `async def` handlers of serve and PubSub, in one event loop for the whole package.
+"""Runs the `async def` handlers of serve and PubSub, while the thread that has called them waits.
 
-So these handlers can share connections and sessions. The thread that has called the handler
-waits for its coroutine. The loop's thread is a daemon, so that a coroutine that hangs does not
-keep the process alive.
+A handler runs in the program's event loop, if it has one; see user_loop. All others share one loop
+of the package, so they can share connections and sessions. That loop's thread is a daemon, so that
+a coroutine that hangs does not keep the process alive.
 """
 
 from __future__ import annotations
 
 import threading
+from contextlib import suppress
 from contextvars import ContextVar
 from functools import partial
 from queue import Empty, SimpleQueue
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 from weakref import ref
 
 from eventbroker._native.error import report
@@ -20,6 +21,7 @@ from eventbroker._native.lazy import asyncio, inspect
 from eventbroker._native.system import system
 
 from .thread import Thread
+from .user_loop import HandlerLoops, UserLoop
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable
@@ -27,11 +29,27 @@ if TYPE_CHECKING:
 type Admit = Callable[[asyncio.Task[Any]], bool]
 type Follow = Callable[[], Awaitable[Any] | None]
 
-inside: ContextVar[bool] = ContextVar("inside", default=False)
-"""Whether the caller is a coroutine that run is running, or was started by one."""
-
 calling: ContextVar[ref[_Call] | None] = ContextVar("calling", default=None)
-"""The call of run for which the caller works."""
+"""The call of run for which the caller works. The tasks that a handler starts inherit it."""
+
+_POLL = 0.1  # s: how soon a waiting thread notices that the program's loop has ended
+
+
+class Place(NamedTuple):
+    """Where the coroutines of a handler run."""
+
+    loops: HandlerLoops
+    own: UserLoop | None
+    """The loop that has subscribed the handler."""
+
+    @classmethod
+    def of_caller(cls, loops: HandlerLoops) -> Place:
+        """Return the place for a handler that the caller subscribes."""
+        return cls(loops, find_user_loop())
+
+    def choose(self) -> UserLoop | None:
+        """Return the loop for the handler, which is async, or None for the package's loop."""
+        return self.loops.choose(self.own)
 
 
 class _LoopThread(Thread):
@@ -93,10 +111,35 @@ def is_loop_thread() -> bool:
     return _thread is not None and threading.get_ident() == _thread.ident
 
 
-def post_to_waiting_thread(work: Callable[[], object]) -> None:
-    """Let the thread that waits in run for the caller do the work, if there is such a thread."""
-    if (reference := calling.get()) and (call := reference()):
-        call.inbox.put(work)
+def find_user_loop() -> UserLoop | None:
+    """Return the event loop of this thread, unless it is the package's."""
+    return None if is_loop_thread() else UserLoop.of_caller()
+
+
+def _find_call() -> _Call | None:
+    """Return the unfinished call of run for which the caller works."""
+    call = reference() if (reference := calling.get()) else None
+    return None if call is None or call.has_ended else call
+
+
+def is_inside() -> bool:
+    """Return whether the caller must not wait for handlers, because it works for an async one.
+
+    A task that has outlived its handler may wait, unless that would block the package's loop.
+    """
+    return calling.get() is not None and (is_loop_thread() or _find_call() is not None)
+
+
+def find_calling_loops() -> HandlerLoops | None:
+    """Return the loops of the service or PubSub whose async handler the caller works for."""
+    call = _find_call()
+    return None if call is None else call.loops
+
+
+def post_to_waiting_thread(work: Callable[[], object]) -> bool:
+    """Let the thread that waits in run for the caller do the work. Return False if none waits."""
+    call = _find_call()
+    return call is not None and call.post(work)
 
 
 def end(timeout: float) -> None:
@@ -107,26 +150,23 @@ def end(timeout: float) -> None:
         _thread.join(timeout)
 
 
-def run[T](awaitable: Awaitable[T], admit: Admit | None = None, follow: Follow | None = None) -> T:
+def run[T](
+    awaitable: Awaitable[T],
+    place: Place | None,
+    admit: Admit | None = None,
+    follow: Follow | None = None,
+) -> T:
     """Run what a handler has returned, and return its result or raise its exception.
 
     An exception in the waiting thread, such as Ctrl-C, cancels the coroutine. admit gets its
     task just before the first step. If it returns False, the coroutine is cancelled unstarted.
     If the result is None, follow may return further work, which then runs in the same way.
     """
-    try:
-        loop = _get_loop()
-    except BaseException:
-        _discard(awaitable)
-        raise
-    call = _Call(admit, follow)
-    try:
-        loop.call_soon_threadsafe(call.start, awaitable)
-        call.wait()
-    except BaseException:
-        loop.call_soon_threadsafe(call.cancel, awaitable)
-        call.wait()
-        raise
+    loops = None if place is None else place.loops
+    call = _Call(loops, None if place is None else place.choose(), admit, follow)
+    if not call.run(awaitable):  # the program's loop has ended
+        call = _Call(loops, None, admit, follow)
+        call.run(awaitable)
     result, error = call.tasks[0].result()
     if error is not None:
         raise error
@@ -134,47 +174,113 @@ def run[T](awaitable: Awaitable[T], admit: Admit | None = None, follow: Follow |
 
 
 class _Call:
-    """The part of run that is in the event loop.
+    """One run in one event loop.
 
-    It is no task, because a handler that awaits all other tasks would wait for it forever.
+    Its part in the loop is no task, because a handler that awaits all other tasks would wait for
+    it forever.
     """
 
-    def __init__(self, admit: Admit | None, follow: Follow | None) -> None:
+    def __init__(
+        self,
+        loops: HandlerLoops | None,
+        home: UserLoop | None,
+        admit: Admit | None,
+        follow: Follow | None,
+    ) -> None:
+        self.loops = loops
+        self._home = home
         self._admit = admit
         self._follow = follow
         self.tasks: list[asyncio.Task[Any]] = []  # the last one
-        self.inbox: SimpleQueue[Callable[[], object] | None] = SimpleQueue()  # None is the end
+        self._inbox: SimpleQueue[Callable[[], object] | None] = SimpleQueue()  # None is the end
+        self._lock = threading.RLock()  # guards the next two fields
+        self._has_begun = False
+        self.has_ended = False
 
-    def wait(self) -> None:
-        """Wait until the work has ended. Ctrl-C ends the wait."""
+    def run(self, work: Awaitable[Any]) -> bool:
+        """Wait until the work has ended. Return False if the loop has ended before it began."""
+        try:
+            loop = _get_loop() if self._home is None else self._home.get()
+        except BaseException:
+            discard(work)
+            raise
+        if loop is None:
+            return False
+        try:
+            if self.loops is not None and self._home is not None:
+                self.loops.waiting[self] = self._home
+            _call_soon(loop, self._start, work)
+            is_finished = self._wait()
+        except BaseException:
+            _call_soon(loop, self._cancel, work)
+            self._wait()
+            raise
+        if not is_finished and self._has_begun:
+            _call_soon(loop, self._cancel, work)
+            raise RuntimeError("the event loop of the handler has ended before the handler")
+        return is_finished
+
+    def post(self, work: Callable[[], object]) -> bool:
+        """Let the waiting thread do the work. Return False if it waits no longer."""
+        with self._lock:
+            if not self.has_ended:
+                self._inbox.put(work)
+            return not self.has_ended
+
+    def _wait(self) -> bool:
+        """Return True when the work has ended, or False if its loop has. Ctrl-C ends the wait."""
+        is_finished = True
         while True:
             try:
-                work = self.inbox.get(timeout=system.LOCK_SLICE)
+                work = self._inbox.get(timeout=_POLL if self._home else system.LOCK_SLICE)
             except Empty:
+                if self._home is not None and self._home.get() is None:
+                    is_finished = not self._end()
                 continue
             if work is None:
-                return
+                return is_finished
             work()
 
-    def start(self, work: Awaitable[Any]) -> None:
+    def _end(self) -> bool:
+        """End the wait, and return False if it had ended before."""
+        with self._lock:
+            is_first, self.has_ended = not self.has_ended, True
+            if self.loops is not None:
+                self.loops.waiting.pop(self, None)
+            self._inbox.put(None)
+        return is_first
+
+    def _start(self, work: Awaitable[Any]) -> None:
+        with self._lock:
+            if self.has_ended:
+                return
+            self._has_begun = True
         self.tasks[:] = [asyncio.create_task(_protect(work, self._admit, self))]
         self.tasks[0].add_done_callback(partial(self._continue_after, work))
 
-    def cancel(self, work: Awaitable[Any]) -> None:
+    def _cancel(self, work: Awaitable[Any]) -> None:
         self._follow = None
-        if not self.tasks:  # the exception came before start was scheduled
-            _discard(work)
+        if not self.tasks:  # the exception came before _start was scheduled
+            discard(work)
         elif self.tasks[0].cancel():
             return
-        self.inbox.put(None)  # the exception may have come after the first get
+        self._end()  # the exception may have come after the first get
 
     def _continue_after(self, work: Awaitable[Any], task: asyncio.Task[Any]) -> None:
         if task.cancelled():  # perhaps before its first step
-            _discard(work)
-        if self._follow and _has_returned_none(task) and (more := self._follow()) is not None:
-            self.start(more)
+            discard(work)
+        follow = self._follow if _has_returned_none(task) and not self.has_ended else None
+        if follow and (more := follow()) is not None:
+            self._start(more)
         else:
-            self.inbox.put(None)
+            self._end()
+
+
+def _call_soon(
+    loop: asyncio.AbstractEventLoop, work: Callable[..., object], *given: object
+) -> None:
+    with suppress(RuntimeError):  # the loop is closed, which the wait notices
+        loop.call_soon_threadsafe(work, *given)
 
 
 def _has_returned_none(task: asyncio.Task[Any]) -> bool:
@@ -184,7 +290,7 @@ def _has_returned_none(task: asyncio.Task[Any]) -> bool:
     return result is None and error is None
 
 
-def _discard(awaitable: Awaitable[object]) -> None:
+def discard(awaitable: Awaitable[object]) -> None:
     """Prevent the warning that a coroutine was never awaited."""
     if inspect.iscoroutine(awaitable):
         awaitable.close()
@@ -198,7 +304,6 @@ async def _protect[T](
         if asyncio.isfuture(awaitable):  # it has begun elsewhere
             awaitable.cancel()
         raise asyncio.CancelledError
-    inside.set(True)
     calling.set(ref(call))  # weak, because the call refers to this task
     try:
         return await awaitable, None

@@ -33,21 +33,24 @@ _POLL = 0.005  # s; a job of multiprocessing takes no callback after its start
 _IF_DONE = "return None if the work is done"
 
 
-def finish_in_thread(result: object, record: object, admit: coroutines.Admit) -> None:
+def finish_in_thread(
+    result: object, record: object, place: coroutines.Place, admit: coroutines.Admit
+) -> None:
     """Wait for the work in the result of a handler of serve, and raise its first failure.
 
     record is None for a callback. The wait is a task, so that a time limit can cancel the work.
     """
     while type(result) is CoroutineType:
-        result = coroutines.run(result, admit)
+        result = coroutines.run(result, place, admit)
     if _classify(type(result)) == "data":
         return
     outcome = Outcome(result, record)
     if outcome.work and find_greenlet_package():  # the event loop would need a thread
         outcome.wait_for_threads()
     if outcome.work:
+        is_async = any(_classify(type(one)) == "awaitable" for one in outcome.work)
         try:
-            coroutines.run(outcome.wait(), admit)
+            coroutines.run(outcome.wait(), place if is_async else None, admit)
         finally:
             outcome.cancel()  # an overdue wait never starts
     outcome.raise_failure()

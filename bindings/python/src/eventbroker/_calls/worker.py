@@ -81,7 +81,7 @@ def current_worker() -> Worker | None:
         return None
     worker, delivery = found
     if delivery is None:  # other threads may have a copy of its context
-        is_worker = threading.current_thread() in threads or coroutines.inside.get()
+        is_worker = threading.current_thread() in threads or coroutines.is_inside()
     else:  # a task that the handler has started may outlive it
         is_worker = worker.delivery == delivery and not worker.has_ended
     return worker if is_worker else None
@@ -99,7 +99,7 @@ def copy_for_thread(context: Context | None = None, worker: ThreadWorker | None 
 
 def _belongs_to_thread(variable: ContextVar[Any], value: object) -> bool:
     """Return whether the variable describes the running task or holds a decimal context."""
-    if variable in (coroutines.inside, coroutines.calling, loops):
+    if variable in (coroutines.calling, loops):
         return True
     if variable.name == "current_async_library_cvar":  # sniffio
         return True

@@ -23,6 +23,7 @@ from eventbroker._native import abi
 from eventbroker._native.constants import EVENT_MAX_PAYLOAD, TIMED_OUT
 from eventbroker._native.ffi import check
 from eventbroker._native.structs import EventRules
+from eventbroker._service.service import list_in_loops, refuse_blocking
 from eventbroker._values.argument import (
     Duration,
     Time,
@@ -627,7 +628,10 @@ class AdvancedEventBroker(SpecifiedEventBroker[Payload]):
             TimedOutError: the time is over. The message says what is left.
             ValueError: the topic or the group does not exist, or timeout is out of range.
         """
-        check(call_and_wait(abi.event_wait_idle, self._encode(topic, group), timeout, TIMED_OUT))
+        names = self._encode(topic, group)
+        if timeout != 0:
+            refuse_blocking(list_in_loops(self._handle), "wait_idle", "await await_idle()")
+        check(call_and_wait(abi.event_wait_idle, names, timeout, TIMED_OUT))
 
     async def await_idle(self, topic: str, group: str, timeout: Duration | None = 10.0) -> None:
         """Low-level: do the same as wait_idle for asyncio: other tasks run while this one waits."""

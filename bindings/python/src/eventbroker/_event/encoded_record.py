@@ -23,11 +23,10 @@ from eventbroker._values.argument import (
     encode_time,
     round_up,
     to_timestamp,
-    type_error,
     value_error,
 )
 from eventbroker._values.batch import copy_pair
-from eventbroker._values.json_payload import NO_PAYLOAD
+from eventbroker._values.json_payload import explain_payload
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -72,7 +71,7 @@ def encode_record(
     try:
         data = encode("payload", payload, binary)
     except TypeError as error:
-        raise _explain_payload(error, payload, binary) from None
+        raise explain_payload(error, payload, binary) from None
     if headers is at is partition is delay is not_before is record_id is None and latest is False:
         if key is None:
             return data, None, len(data), b"", b"", None
@@ -110,15 +109,6 @@ def pack_records(records: list[EncodedRecord]) -> bytes:
         address = 0 if options is None else id(options) + _CONTENT
         array.append(_pack_record(id(payload) + _CONTENT, len(payload), address))
     return b"".join(array)
-
-
-def _explain_payload(error: TypeError, payload: object, binary: bool) -> Exception:
-    """Return the error for a payload of the wrong type, in a call that also takes json."""
-    if payload is ...:
-        return TypeError(NO_PAYLOAD)
-    if isinstance(payload, (dict, list, int, float)):
-        return type_error("payload", payload, "bytes" if binary else "str", "pass it as json=")
-    return error
 
 
 def _check_partition(partition: int) -> int:

@@ -3,18 +3,20 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable  # noqa: TC003 - for typing.get_type_hints
+from ctypes import sizeof
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from eventbroker._calls.awaitable import acall, awaitable
 from eventbroker._calls.background_call import call, needs_executor, run
-from eventbroker._calls.broker import Broker, raise_closed
+from eventbroker._calls.broker import Broker, check_max_bytes, raise_closed
 from eventbroker._calls.buffer import read_broker_records
 from eventbroker._calls.short_call import event_ack, event_poll, event_publish, event_retry
 from eventbroker._native import abi
 from eventbroker._native.constants import CONNECTED, EVENT_DEFAULT_PAYLOAD, EVENT_MAX_PARTITIONS
 from eventbroker._native.ffi import word
-from eventbroker._values.argument import check_int, encode
+from eventbroker._native.structs import EventOptions
+from eventbroker._values.argument import check_bool, check_int, encode
 from eventbroker._values.batch import encode_groups
 from eventbroker._values.partitions import Partitions
 from eventbroker._values.payload import Payload
@@ -58,8 +60,15 @@ class SpecifiedEventBroker(Broker[Payload]):
             ValueError: an argument is out of range.
         """
         capacity = check_int("capacity_per_partition", capacity_per_partition)
-        create = (abi.event_close, abi.event_new, capacity)
-        self._create_broker(*create, max_payload, binary, kafka_limits, max_bytes)
+        options = EventOptions(
+            size=sizeof(EventOptions),
+            max_payload=check_int("max_payload", max_payload),
+            binary=check_bool("binary", binary),
+            kafka_limits=check_bool("kafka_limits", kafka_limits),
+            max_bytes=check_max_bytes(max_bytes),
+        )
+        self._max_payload = options.max_payload or EVENT_DEFAULT_PAYLOAD
+        self._create_broker(abi.event_close, abi.event_new, capacity, options)
 
     def create(
         self, topic: str, partition_count: int | None = None, *, groups: Iterable[str] = ()

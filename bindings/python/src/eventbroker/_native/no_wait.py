@@ -17,3 +17,5 @@ event_service_next = keep_gil(abi.event_service_next)
 # Only for a PubSub without a file, where they never wait. Its handles take no NO_WAIT.
 pubsub_publish = keep_gil(abi.pubsub_publish)
 pubsub_confirm = keep_gil(abi.pubsub_confirm)
+
+pubsub_ended = keep_gil(abi.pubsub_ended)  # never waits, also with a file

@@ -1,4 +1,4 @@
-"""Handlers: the subscribers of a PubSub, by cookie and by name."""
+"""Handlers: the subscribers of a PubSub, by cookie."""
 
 from __future__ import annotations
 
@@ -7,6 +7,8 @@ import weakref
 from itertools import count
 from typing import TYPE_CHECKING
 
+from eventbroker._calls.user_loop import HandlerLoops
+from eventbroker._native import no_wait
 from eventbroker._native.system import system
 
 if TYPE_CHECKING:
@@ -20,26 +22,28 @@ _next_cookie = count(1).__next__  # unique among all brokers
 class Handlers:
     """The subscribers of one broker.
 
-    The library knows a subscription by its cookie, a number chosen here, and puts the cookie into
-    each delivery. A subscriber is removed as soon as its subscription ends. A thread that has taken
-    a delivery for it just before then calls no handler.
+    The library knows a subscription by its cookie, a number chosen here. It puts the cookie into
+    each delivery, and reports it when the subscription has ended (PS-23). The subscriber is then
+    removed. A thread that has taken a delivery for it just before then calls no handler.
+
+    Subscribers are freed without the lock, because finalizers may run any code.
     """
 
     def __init__(self, broker: int, is_in_memory: bool) -> None:
         """Begin without subscribers."""
+        self.broker = broker
         self.is_in_memory = is_in_memory  # then a confirmation never waits
+        self.loops = HandlerLoops()
         self.renew_lock()
         of_broker[broker] = self
         self.subscribers: dict[int, Subscriber] = {}  # cookie => subscriber
-        self._cookies: dict[tuple[bytes, bytes], int] = {}  # topic and name => cookie
+        self.free_ended()  # from this call on, the library collects the cookies
 
     def renew_lock(self) -> None:
         """Replace the lock. It is reentrant because finalizers may run while it is held."""
         self._lock = threading.RLock()
 
-    def add(
-        self, subscriber: Subscriber, subscribe: Callable[[int], object], name: tuple[bytes, bytes]
-    ) -> None:
+    def add(self, subscriber: Subscriber, subscribe: Callable[[int], object]) -> None:
         """Add the subscriber with a new cookie, and call subscribe(cookie)."""
         cookie = _next_cookie()
         with self._lock:
@@ -47,33 +51,40 @@ class Handlers:
             try:
                 subscribe(cookie)
             except Exception:
-                self.drop(cookie)
+                self.subscribers.pop(cookie, None)
                 raise
-            disconnected = self._end(name)  # a former subscription of that name (PS-13)
-            self._cookies[name] = cookie
-        del disconnected  # without the lock, because finalizers may run any code
+        self.free_ended()
 
-    def remove(self, name: tuple[bytes, bytes], unsubscribe: Callable[[], bool]) -> bool:
-        """Return unsubscribe(), and remove the subscriber of that name."""
+    def remove(self, unsubscribe: Callable[[], bool]) -> bool:
+        """Return unsubscribe(), and remove its subscriber."""
         with self._lock:
             is_removed = unsubscribe()
-            ended = self._end(name)
-        if ended is not None:
-            ended.wait_until_begun()
+            ended = self._take_ended()
+        for subscriber in ended:
+            subscriber.wait_until_begun()
         return is_removed
+
+    def free_ended(self) -> None:
+        """Remove the subscribers whose subscriptions have ended."""
+        with self._lock:
+            ended = self._take_ended()
+        del ended
 
     def clear(self) -> None:
         """Remove all subscribers, because the broker is closed."""
         with self._lock:
-            ended = [self._end(name) for name in tuple(self._cookies)]
+            ended = [self._end(cookie) for cookie in tuple(self.subscribers)]
         del ended
 
-    def drop(self, cookie: int) -> None:
-        """Remove a subscriber for which no thread can have a delivery."""
-        self.subscribers.pop(cookie, None)
+    def _take_ended(self) -> list[Subscriber]:
+        ended = []
+        while (cookie := no_wait.pubsub_ended(self.broker)) > 0:
+            if (subscriber := self._end(cookie)) is not None:
+                ended.append(subscriber)
+        return ended
 
-    def _end(self, name: tuple[bytes, bytes]) -> Subscriber | None:
-        subscriber = self.subscribers.pop(self._cookies.pop(name, 0), None)
+    def _end(self, cookie: int) -> Subscriber | None:
+        subscriber = self.subscribers.pop(cookie, None)
         if subscriber is not None:
             subscriber.ended.append(True)
         return subscriber

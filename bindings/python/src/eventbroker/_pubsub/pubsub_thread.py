@@ -15,16 +15,19 @@ from typing import TYPE_CHECKING
 
 from eventbroker._calls import broker_log, coroutines
 from eventbroker._calls.thread import Thread
+from eventbroker._calls.user_loop import blocking
 from eventbroker._calls.wait import SLICE
 from eventbroker._native import abi, ffi
-from eventbroker._native.constants import CLOSED, TIMED_OUT
+from eventbroker._native.constants import CLOSED, PUBSUB_ENDED, TIMED_OUT
 from eventbroker._native.greenlets import require_threads
 
 from .caller import ThreadCaller
+from .handlers import of_broker
 from .receiver import Receiver
 
 if TYPE_CHECKING:
     import weakref
+    from collections.abc import Callable
 
     from .handlers import Handlers
 
@@ -67,16 +70,22 @@ class WorkerThread(Thread):
         status = receiver.receive()
         if status == 1:
             return self._deliver(receiver)
-        if status != CLOSED:
+        if status in (PUBSUB_ENDED, CLOSED):
+            self._free_ended()
+        else:
             ffi.check(status)
         return status != CLOSED
+
+    def _free_ended(self) -> None:
+        if handlers := self._handlers():
+            handlers.free_ended()
 
     def _deliver(self, receiver: Receiver) -> bool:
         """Call the handlers. Return False if the pool does not need this thread any more."""
         self.caller.busy = True
         if receiver.needs_thread:
             self._start_another()
-        _, status = receiver.deliver(self._handlers())
+        _, status = receiver.deliver(self._handlers(), has_slept=True)
         if status < CLOSED:
             self.caller.report(ffi.error_of(status))
         return status != 0
@@ -88,10 +97,9 @@ class WorkerThread(Thread):
 class Lane(WorkerThread):
     """The thread of one subscription."""
 
-    def __init__(self, broker: int, handlers: weakref.ref[Handlers], cookie: int) -> None:
+    def __init__(self, broker: int, handlers: weakref.ref[Handlers]) -> None:
         """Create a thread that waits until its worker is put into self.worker."""
         super().__init__(broker, handlers)
-        self._cookie = cookie
         self.worker: SimpleQueue[int] = SimpleQueue()  # gets one handle, or 0 if subscribing failed
 
     def run(self) -> None:
@@ -102,8 +110,6 @@ class Lane(WorkerThread):
                 self._serve(worker)
         finally:
             abi.pubsub_end(worker)
-            if handlers := self._handlers():
-                handlers.drop(self._cookie)
 
 
 class Pool:
@@ -192,25 +198,39 @@ def close_now(broker: int) -> None:
 
 def is_in_handler() -> bool:
     """Return whether the caller is in a handler that a thread of a PubSub has called."""
-    return coroutines.inside.get() or isinstance(threading.current_thread(), WorkerThread)
+    return coroutines.is_inside() or isinstance(threading.current_thread(), WorkerThread)
 
 
-def close_and_wait(broker: int) -> Exception | None:
+def is_in_pubsub_handler() -> bool:
+    """Do the same as is_in_handler, but return False in an async handler of serve."""
+    loops = coroutines.find_calling_loops()
+    if loops is not None:
+        return any(loops is handlers.loops for handlers in of_broker.values())
+    return isinstance(threading.current_thread(), WorkerThread)
+
+
+def close_and_wait(broker: int, may_wait: Callable[[], bool]) -> Exception | None:
     """Close a broker and, unless in a handler, wait for running handlers and for its threads.
 
     Return the error that the broker's file had at the end.
     """
     status = begin_close(broker)
-    while status == TIMED_OUT and not coroutines.inside.get():
-        status = abi.pubsub_close(broker, SLICE)  # does not wait in other handlers
+    with blocking():
+        while status == TIMED_OUT and may_wait():
+            status = abi.pubsub_close(broker, SLICE)  # does not wait in other handlers
     error = None if status in (0, TIMED_OUT) else ffi.error_of(status)
     if not is_in_handler():
-        deadline = time.monotonic() + _LOGGER_WAIT
-        while ending := [thread for thread in find_ending() if thread.broker == broker]:
-            if time.monotonic() > deadline:
-                break
-            ending[0].join(SLICE / 1000)
+        _join_threads(broker)
     return error
+
+
+def _join_threads(broker: int) -> None:
+    deadline = time.monotonic() + _LOGGER_WAIT
+    while ending := [thread for thread in find_ending() if thread.broker == broker]:
+        for thread in ending:
+            if time.monotonic() > deadline:
+                return
+            thread.join(SLICE / 1000)
 
 
 def find_ending(*earlier: threading.Thread) -> list[WorkerThread]:

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from ctypes import addressof, c_char, c_uint64
+from ctypes import addressof, byref, c_char, c_uint64
+from functools import partial
 from threading import get_ident
 from typing import TYPE_CHECKING
 
@@ -13,13 +14,13 @@ from eventbroker._native.constants import (
     CLOSED,
     DAMAGED,
     DISK_FULL,
-    PUBSUB_DEFAULT_PAYLOAD,
-    PUBSUB_MAX_IDENTIFIER,
+    PUBSUB_ENDED,
     PUBSUB_NOT_CALLED,
     STORAGE,
 )
 from eventbroker._native.structs import PUBSUB_DELIVERY_LAYOUT
 
+from .caller import Caller
 from .message import Message
 from .subscriber import NOT_CALLED
 
@@ -28,16 +29,18 @@ if TYPE_CHECKING:
 
     from eventbroker._calls.buffer import Buffer
 
-    from .caller import Caller
     from .handlers import Handlers
 
 # Arguments of pubsub_settle after an exception outside the handler, which costs no attempt.
-INTERRUPTED = (PUBSUB_NOT_CALLED, None, 0)
+_INTERRUPTED = (PUBSUB_NOT_CALLED, None, 0)
 _NOT_SAVED = (DAMAGED, DISK_FULL, STORAGE)
 _HAS_NEXT = 2  # a result of pubsub_confirm
 _HEAD_SIZE = PUBSUB_DELIVERY_LAYOUT.size
+_FIRST_TEXT_SIZE = 1280  # bytes for a topic and a payload; the buffer grows if they need more
 _read_head = PUBSUB_DELIVERY_LAYOUT.unpack_from
 _new_tuple = tuple.__new__
+
+drain_caller = Caller()
 
 
 class Receiver:
@@ -50,7 +53,7 @@ class Receiver:
         """Begin without a delivery. The function receive writes the next one into a buffer."""
         self._caller = caller
         self._receive = receive
-        self._allocate(_HEAD_SIZE + PUBSUB_MAX_IDENTIFIER + PUBSUB_DEFAULT_PAYLOAD)
+        self._allocate(_HEAD_SIZE + _FIRST_TEXT_SIZE)
 
     def _allocate(self, size: int) -> None:
         self._buffer: Buffer = (c_char * size)()
@@ -67,28 +70,33 @@ class Receiver:
         """Whether the pool needs another thread during this call (PS-11)."""
         return bool(_read_head(self._buffer)[4])
 
-    def deliver(self, handlers: Handlers | None) -> tuple[int, int]:
+    def deliver(self, handlers: Handlers | None, has_slept: bool) -> tuple[int, int]:
         """Call the handler of the delivery, and of each delivery that follows a confirmation.
 
         Return how many messages were confirmed, and the library's status for the last one.
+
+        A thread that has slept releases the GIL in its first confirmation. A publish may have woken
+        many threads, and this one would wait in the library behind them, while they poll for the
+        GIL. In a backlog, releasing it would take longer than the call.
         """
         result: tuple[int, int]
         if handlers is None:  # the broker is garbage
             result = (0, self._caller.settle(self.token.value, NOT_CALLED))
         elif handlers.is_in_memory and accelerator is not None:
-            place = (addressof(self._buffer), len(self._buffer))
+            place = (addressof(self._buffer), len(self._buffer), has_slept)
             result = accelerator.pubsub_deliver(handlers.subscribers, self._caller, Message, *place)
         else:
-            result = self._deliver(handlers)
+            result = self._deliver(handlers, has_slept)
         self.token.value = 0
         return result
 
-    def _deliver(self, handlers: Handlers) -> tuple[int, int]:
+    def _deliver(self, handlers: Handlers, has_slept: bool) -> tuple[int, int]:
         """Do the same as the loop of accel/pubsub.c. Change both together."""
         buffer = self._buffer
         caller = self._caller
         subscribers = handlers.subscribers
-        confirm = no_wait.pubsub_confirm if handlers.is_in_memory else abi.pubsub_confirm
+        in_backlog = no_wait.pubsub_confirm if handlers.is_in_memory else abi.pubsub_confirm
+        confirm = abi.pubsub_confirm if has_slept else in_backlog
         ident = get_ident()
         token = self.token.value
         arguments = (token, addressof(buffer), len(buffer))
@@ -112,16 +120,38 @@ class Receiver:
             del subscriber  # while busy, because finalizers may run any code
             caller.busy = False
             status = confirm(*arguments)
+            confirm = in_backlog
             confirmed += status >= 0
         return confirmed, status
 
     def close(self) -> None:
         """Settle a delivery that an exception has left unsettled."""
         if self.token.value:
-            abi.pubsub_settle(self.token, *INTERRUPTED)
+            abi.pubsub_settle(self.token, *_INTERRUPTED)
 
 
-def drain(receiver: Receiver, handlers: Handlers) -> int:
+def walk(begin: Callable[[object], int], handlers: Handlers) -> tuple[int, int]:
+    """Call the handlers for the walk that begin writes, if it writes any.
+
+    Return the result of begin, and how many messages were confirmed.
+    """
+    handle = c_uint64()
+    receiver = Receiver(drain_caller, partial(abi.pubsub_next, handle))
+    try:
+        status = begin(byref(handle))
+        return status, _drain(receiver, handlers) if handle.value else 0
+    finally:
+        # Another Ctrl-C may come here. Python raises KeyboardInterrupt when a Python function
+        # starts or after a C function has returned. Here are only calls of C functions, so each
+        # of them is made.
+        try:
+            if receiver.token:
+                abi.pubsub_settle(receiver.token, *_INTERRUPTED)
+        finally:
+            abi.pubsub_end(handle)
+
+
+def _drain(receiver: Receiver, handlers: Handlers) -> int:
     """Call the handlers of all deliveries and return how many messages were confirmed (PS-05).
 
     The caller cleans up after an exception, in a function without a loop: in some
@@ -132,11 +162,13 @@ def drain(receiver: Receiver, handlers: Handlers) -> int:
     failure = None
     while (status := receiver.receive()) == 1 or status in _NOT_SAVED:
         if status == 1:
-            count, status = receiver.deliver(handlers)
+            count, status = receiver.deliver(handlers, has_slept=False)
             confirmed += count
         if status < 0:  # the message will be offered again; go on with the other subscriptions
             failure = ffi.error_of(status)
-    if status != CLOSED:  # a handler may have closed the broker
+    if status == PUBSUB_ENDED:
+        handlers.free_ended()
+    elif status != CLOSED:  # a handler may have closed the broker
         ffi.check(status)
     if failure is not None:
         raise failure

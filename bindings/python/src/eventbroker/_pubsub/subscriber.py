@@ -37,6 +37,8 @@ class Unconfirmed(NamedTuple):
 
 NOT_CALLED = Unconfirmed(PUBSUB_NOT_CALLED)
 _FILTERED = Unconfirmed(PUBSUB_FILTERED)
+# asyncio.run cancels all tasks at its end. That must not interrupt the thread of the handler.
+_CANCELLED = Unconfirmed(PUBSUB_FAILED, b"the handler was cancelled; its event loop may have ended")
 
 
 class Subscriber(NamedTuple):
@@ -54,10 +56,11 @@ class Subscriber(NamedTuple):
     thread: list[int]
     """Has one item: the ident of the thread that is in call, or 0."""
     handler: object
+    place: coroutines.Place
 
     def handle(self, message: Message[Any], ident: int) -> Literal[True] | Unconfirmed:
         """Call the filter and the handler on this thread, which has the ident."""
-        _, _, call, copy_context, ended, thread, _ = self
+        _, _, call, copy_context, ended, thread, _, _ = self
         context = None if copy_context is None else copy_context()
         try:
             thread[0] = ident
@@ -101,10 +104,12 @@ class Subscriber(NamedTuple):
         return Unconfirmed(PUBSUB_FAILED, f"the handler returned {shown}, not True".encode())
 
     def _await(self, work: Awaitable[object]) -> object:
+        if (loop := self.place.choose()) is not None and loop.is_current():
+            coroutines.discard(work)  # this thread cannot wait for its own loop; drain raises
+            return NOT_CALLED
         # A lambda often only wraps a coroutine. If it has unsubscribed itself, it expects the rest.
         is_wrapper = inspect.iscoroutine(work) and not self.ended
-        if not is_wrapper and not is_async(self.handler):
-            return coroutines.run(work)
+        may_skip = is_wrapper or is_async(self.handler)
         is_admitted = True
 
         def admit(_: object) -> bool:
@@ -113,11 +118,11 @@ class Subscriber(NamedTuple):
             return is_admitted
 
         try:
-            return coroutines.run(work, admit)
+            return coroutines.run(work, self.place, admit if may_skip else None)
         except asyncio.CancelledError:
-            if is_admitted:
+            if is_admitted and loop is None:
                 raise
-        return NOT_CALLED
+        return _CANCELLED if is_admitted else NOT_CALLED
 
 
 def make_subscriber(
@@ -126,14 +131,15 @@ def make_subscriber(
     accepts: Filter[Any] | None,
     binary: bool,
     context: Context | None,
+    place: coroutines.Place,
 ) -> Subscriber:
     """Return a subscriber. Each call begins in a copy of the context, unless that is None."""
     ended: list[bool] = []
-    call = partial(handler, topic) if _count_required(handler) == _TOPIC_AND_MESSAGE else handler
+    call = partial(handler, topic) if _takes_topic(handler) else handler
     if accepts is not None:
         call = partial(_call_if_accepted, accepts, call, ended)
     copy_context = None if context is None else context.copy
-    return Subscriber(topic, binary, call, copy_context, ended, [0], handler)
+    return Subscriber(topic, binary, call, copy_context, ended, [0], handler, place)
 
 
 def _call_if_accepted(
@@ -142,6 +148,22 @@ def _call_if_accepted(
     if not accepts(message):
         return _FILTERED
     return NOT_CALLED if ended else call(message)
+
+
+def _takes_topic(handler: Callable[..., object]) -> bool:
+    """Return whether the handler has the form (topic, message).
+
+    A decorator that only has *args may supply an argument itself. So the function inside must
+    also name its first parameter like the topic.
+    """
+    if (required := _count_required(handler)) > 0:
+        return required == _TOPIC_AND_MESSAGE
+    try:
+        first, second, *_ = inspect.signature(handler).parameters.values()
+    except Exception:  # it has fewer parameters, or no signature
+        return False
+    is_required = second.default is second.empty and second.kind <= second.POSITIONAL_OR_KEYWORD
+    return is_required and "topic" in first.name
 
 
 def _count_required(handler: Callable[..., object]) -> int:

@@ -17,6 +17,7 @@ from typing import TYPE_CHECKING, Any
 from eventbroker._calls import coroutines
 from eventbroker._calls.holder import closing_on_this_thread
 from eventbroker._calls.poller import Poller
+from eventbroker._calls.user_loop import blocking
 from eventbroker._calls.wait import SLICE, slices
 from eventbroker._calls.worker import current_worker, exiting
 from eventbroker._native import abi, log
@@ -26,6 +27,7 @@ from eventbroker._native.ffi import check
 from eventbroker._native.lazy import asyncio, current_loop
 
 from .base_service import get_caller
+from .service import list_in_loops, refuse_blocking
 from .signals import is_in_signal_handler
 from .task_service import list_task_services
 
@@ -38,18 +40,27 @@ _SIGNAL_LIMIT = 5.0  # s; the interrupted code may hold a lock that a handler ne
 _ENDED = (ClosedError, ForkedError, InternalError)  # then no handler can finish a record
 
 
+def check_may_finish(broker: int, *, has_waited: bool = False) -> None:
+    """Raise RuntimeError if finish_work would block the event loop of async handlers."""
+    if not coroutines.is_inside():
+        instead = "use `async with`, or await aclose()"
+        refuse_blocking(list_in_loops(broker), "close", instead, has_waited=has_waited)
+
+
 def finish_work(broker: int) -> None:
     """Wait until the services of the broker have closed."""
-    if exiting.is_set() or coroutines.is_loop_thread():  # any service may need that loop
-        return
+    is_in_handlers_loop = coroutines.is_inside() and current_loop() is not None
+    if exiting.is_set() or coroutines.is_loop_thread() or is_in_handlers_loop:
+        return  # any service may need that loop
     limit = monotonic() + _SIGNAL_LIMIT
-    with suppress(*_ENDED):
+    with suppress(*_ENDED), blocking():
         while True:
             awaited = _leave_stuck(broker, current_loop())
             with _waiter(broker) as waiter:
                 for wait in slices(None):
                     if _is_over(waiter, min(wait, SLICE)):
                         return
+                    check_may_finish(broker, has_waited=True)
                     if monotonic() > limit:  # not earlier, because the search copies all locals
                         if is_in_signal_handler():
                             return

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 from eventbroker._native.lazy import json, re
 
-from .argument import encode, value_error, wrong_type
+from .argument import encode, type_error, value_error, wrong_type
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -39,6 +39,23 @@ def write_json(payload: object, value: object, binary: bool) -> Any:
         data = encode("json", text)  # so that the error for a surrogate names this argument
         return data if binary else text
     return text
+
+
+def encode_payload(payload: Any, binary: bool) -> bytes:
+    """Return the bytes of the payload of a call that also takes json."""
+    try:
+        return encode("payload", payload, binary)
+    except TypeError as error:
+        raise explain_payload(error, payload, binary) from None
+
+
+def explain_payload(error: TypeError, payload: object, binary: bool) -> Exception:
+    """Return the error for a payload of the wrong type, in a call that also takes json."""
+    if payload is ...:
+        return TypeError(NO_PAYLOAD)
+    if isinstance(payload, (dict, list, int, float)):
+        return type_error("payload", payload, "bytes" if binary else "str", "pass it as json=")
+    return error
 
 
 def _check_keys(value: object) -> None:

@@ -1,0 +1,313 @@
+"""Async handlers of PubSub and serve run in the event loop that has subscribed them (PS-24)."""
+
+import asyncio
+import threading
+from typing import TYPE_CHECKING, Any
+
+import pytest
+from handlers import HANG, eventually
+
+import eventbroker
+from eventbroker import EventBroker, Message, PubSub
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Coroutine, Iterator
+    from pathlib import Path
+
+each_dispatcher = pytest.mark.parametrize("dispatcher", ["synchronous", "lanes", "pool"])
+
+
+def run(main: Coroutine[Any, Any, None]) -> None:
+    asyncio.run(asyncio.wait_for(main, HANG))
+
+
+class Loops:
+    """Has the event loop of each call of its handler."""
+
+    def __init__(self) -> None:
+        self.seen: list[asyncio.AbstractEventLoop] = []
+
+    async def handle(self, _: object) -> bool:
+        await asyncio.sleep(0)
+        self.seen.append(asyncio.get_running_loop())
+        return True
+
+    def wrap(self, message: object) -> Coroutine[Any, Any, bool]:
+        """Does the same, but is known to be async only after its call."""
+        return self.handle(message)
+
+
+@pytest.fixture
+def events() -> Iterator[EventBroker]:
+    with EventBroker.at("memory:", capacity=2) as made:
+        made.create("t")
+        yield made
+
+
+@pytest.mark.parametrize("has_file", [False, True])
+@each_dispatcher
+def test_a_handler_uses_the_queue_of_its_loop(dispatcher: Any, has_file: bool, path: Path) -> None:
+    """With a file, asubscribe subscribes on a thread that has no event loop."""
+
+    async def main() -> None:
+        users: asyncio.Queue[object] = asyncio.Queue()
+        loop = asyncio.get_running_loop()
+
+        async def welcome(message: Message) -> bool:
+            await users.put((message.json(), asyncio.get_running_loop() is loop))
+            return True
+
+        broker = PubSub(dispatcher=dispatcher, path=path if has_file else None)
+        broker.create_topic("user.created")
+        broker.subscribe("user.created", "a", welcome)
+        await broker.asubscribe("user.created", "b", handler=welcome)
+        await broker.asubscribe("user.created", "c", lambda message: welcome(message))  # noqa: PLW0108
+        await broker.apublish("user.created", json={"name": "Ann"})
+        await asyncio.to_thread(broker.drain)
+        assert [await users.get() for _ in range(3)] == [({"name": "Ann"}, True)] * 3
+        await broker.aclose()
+
+    run(main())
+
+
+@each_dispatcher
+def test_a_handler_without_a_loop_takes_that_of_the_block(dispatcher: Any) -> None:
+    loops = Loops()
+    broker = PubSub(dispatcher=dispatcher)
+    broker.create_topic("t")
+    broker.subscribe("t", "a", loops.handle)
+
+    async def main() -> None:
+        async with broker:
+            with pytest.raises(RuntimeError, match="await_idle"):
+                broker.wait_idle()
+            broker.publish("t", "x")
+        assert loops.seen == [asyncio.get_running_loop()]
+
+    run(main())
+
+
+@pytest.mark.parametrize("name", ["handle", "wrap"])
+@pytest.mark.parametrize(
+    ("dispatcher", "call", "form"),
+    [
+        ("synchronous", "drain", "adrain"),
+        ("synchronous", "close", "aclose"),
+        *((one, "wait_idle", "await_idle") for one in ("lanes", "pool")),
+        *((one, "close", "aclose") for one in ("lanes", "pool")),
+    ],
+)
+def test_a_blocking_call_raises(dispatcher: Any, call: str, form: str, name: str) -> None:
+    """Nothing is lost, unless close finds out too late that a function is async."""
+    loops = Loops()
+
+    async def main() -> None:
+        async with PubSub(dispatcher=dispatcher, max_attempts=1) as broker:
+            broker.create_topic("t")
+            broker.subscribe("t", "a", getattr(loops, name))
+            broker.publish("t", "x")
+            with pytest.raises(RuntimeError, match=rf"{call} would block .* await {form}\(\)"):
+                getattr(broker, call)()
+        if (call, name) != ("close", "wrap"):
+            assert loops.seen == [asyncio.get_running_loop()]
+
+    run(main())
+
+
+def test_a_publish_that_must_wait_raises() -> None:
+    loops = Loops()
+
+    async def main() -> None:
+        async with PubSub(dispatcher="lanes", block_timeout=HANG) as broker:
+            broker.create_topic("t", retain=1)
+            broker.subscribe("t", "a", loops.handle, policy="block")
+            broker.publish("t", "x")
+            with pytest.raises(RuntimeError, match="await apublish"):
+                broker.publish("t", "y")
+            assert await broker.apublish("t", "y") == 1
+
+    run(main())
+    assert len(loops.seen) == 2
+
+
+def test_plain_handlers_allow_blocking_calls() -> None:
+    async def main() -> None:
+        with PubSub() as broker:
+            broker.create_topic("t")
+            broker.subscribe("t", "a", bool)
+            broker.publish("t", "x")
+            assert broker.drain() == 1
+
+    run(main())
+
+
+@each_dispatcher
+def test_an_exception_in_a_plain_block_is_not_hidden(dispatcher: Any, events: EventBroker) -> None:
+    loops = Loops()
+
+    async def main() -> None:
+        with PubSub(dispatcher=dispatcher) as broker, events.serve("t", "g", loops.handle):
+            broker.create_topic("t")
+            broker.subscribe("t", "a", loops.handle)
+            broker.publish("t", "x")
+            events.send("t", "x")
+            raise KeyError
+
+    with pytest.raises(KeyError):
+        run(main())
+
+
+@pytest.mark.parametrize("is_closed", [False, True])
+@each_dispatcher
+def test_handlers_outlive_their_loop(dispatcher: Any, is_closed: bool, events: EventBroker) -> None:
+    loops = Loops()
+    loop = asyncio.new_event_loop()
+
+    async def subscribe() -> None:
+        broker.subscribe("t", "a", loops.handle)
+        events.serve("t", "g", loops.handle)
+
+    with PubSub(dispatcher=dispatcher, max_attempts=1) as broker:
+        broker.create_topic("t")
+        loop.run_until_complete(subscribe())
+        if is_closed:
+            loop.close()
+        broker.publish("t", "x")
+        events.send("t", "x")
+    events.close()
+    assert len(loops.seen) == 2
+    assert loop not in loops.seen
+    loop.close()
+
+
+def test_a_stopped_loop_gets_its_messages_when_it_resumes() -> None:
+    loops = Loops()
+    broker = PubSub(dispatcher="lanes")
+    broker.create_topic("t")
+    with asyncio.Runner() as runner:
+        runner.run(broker.asubscribe("t", "a", loops.handle))
+        broker.publish("t", "x")
+        assert broker._handlers is not None
+        eventually(lambda: broker._handlers and broker._handlers.loops.waiting)
+        runner.run(broker.aclose())
+        assert loops.seen == [runner.get_loop()]
+
+
+@pytest.mark.parametrize("is_closed", [False, True])
+def test_a_handler_that_its_loop_has_left_has_failed(is_closed: bool) -> None:
+    began = asyncio.Event()
+
+    async def handle(message: Message) -> bool:
+        if message.attempt == 1:
+            began.set()
+            await asyncio.Event().wait()
+        attempts.append(message.attempt)
+        return True
+
+    async def main() -> None:
+        broker.subscribe("t", "a", handle)
+        broker.publish("t", "x")
+        await began.wait()
+
+    attempts: list[int] = []
+    with asyncio.Runner() as runner, PubSub(dispatcher="lanes") as broker:
+        broker.create_topic("t")
+        (asyncio.run if is_closed else runner.run)(main())
+        broker.wait_idle(HANG)
+    assert attempts == [2]
+
+
+def test_a_task_that_outlives_its_handler_may_wait() -> None:
+    async def main() -> None:
+        tasks: list[asyncio.Task[None]] = []
+        has_returned = asyncio.Event()
+
+        async def wait() -> None:
+            await has_returned.wait()
+            broker.publish("t", "second")
+            await broker.await_idle(HANG)
+
+        async def handle(message: Message) -> bool:
+            if message.offset == 0:
+                tasks.append(asyncio.create_task(wait()))
+            return True
+
+        async with PubSub(dispatcher="lanes") as broker:
+            broker.create_topic("t")
+            broker.subscribe("t", "a", handle)
+            broker.publish("t", "first")
+            await broker.await_idle(HANG)
+            has_returned.set()
+            await tasks[0]
+
+    run(main())
+
+
+@pytest.mark.parametrize("name", ["handle", "wrap"])
+@pytest.mark.parametrize("serve", ["serve", "serve_batches"])
+def test_serve_runs_its_handler_in_the_loop(events: EventBroker, serve: str, name: str) -> None:
+    loops = Loops()
+
+    async def main() -> None:
+        async with getattr(events, serve)("t", "g", getattr(loops, name), on_assigned=loops.handle):
+            await events.asend("t", "x")
+        assert loops.seen == [asyncio.get_running_loop()] * 2
+        events.close()  # the service has ended, so this need not wait
+
+    run(main())
+
+
+BLOCKING: list[tuple[Callable[[EventBroker, Any], object], str]] = [
+    (lambda _, service: service.drain(), "adrain"),
+    (lambda _, service: service.close(), "aclose"),
+    (lambda _, service: service.wait(), "await_end"),
+    (lambda _, service: service.wait_idle(None), "await_idle"),
+    (lambda _, service: eventbroker.run(service), "arun"),
+    (lambda events, _: events.close(), "aclose"),
+]
+ONLY_IF_KNOWN: list[tuple[Callable[[EventBroker, Any], object], str]] = [
+    (lambda _, service: service.stop(), "astop"),
+    (lambda events, _: events.wait_idle("t", "g"), "await_idle"),
+    (lambda events, _: [events.send("t", "y", timeout=None) for _ in range(9)], "asend"),
+    (
+        lambda events, _: [events.send_many("t", ["y"], timeout=None) for _ in range(9)],
+        "asend",
+    ),
+]
+
+
+@pytest.mark.parametrize(("call", "form"), BLOCKING + ONLY_IF_KNOWN)
+def test_a_blocking_call_of_serve_raises(events: EventBroker, call: Any, form: str) -> None:
+    loops = Loops()
+
+    async def main() -> None:
+        async with events.serve("t", "g", loops.handle) as service:
+            events.send("t", "x")
+            with pytest.raises(RuntimeError, match=rf"would block .* await {form}\(\)"):
+                call(events, service)
+            assert service.running
+        assert asyncio.get_running_loop() in loops.seen
+
+    run(main())
+
+
+@pytest.mark.parametrize(("call", "form"), BLOCKING)
+def test_it_also_raises_if_a_function_turns_out_async(
+    events: EventBroker, call: Any, form: str
+) -> None:
+    loops = Loops()
+    is_blocked = threading.Event()
+
+    def handle(record: object) -> object:
+        is_blocked.wait(HANG)
+        return loops.handle(record)
+
+    async def main() -> None:
+        service = events.serve("t", "g", handle)
+        events.send("t", "x")
+        threading.Timer(0.01, is_blocked.set).start()  # if it is earlier, the call raises at once
+        with pytest.raises(RuntimeError, match=rf"would block .* await {form}\(\)"):
+            call(events, service)
+        await service.astop()
+
+    run(main())
