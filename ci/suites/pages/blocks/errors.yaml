@@ -139,27 +139,19 @@ broker/docs/troubleshooting.md:
       async def show(message):
           return True
       async def main():
-          async with PubSub(dispatcher="lanes") as broker:
+          with PubSub(dispatcher="lanes") as broker:
               broker.create_topic("prices")
-              await broker.asubscribe("prices", "screen", show)
+              broker.subscribe("prices", "screen", show)
       asyncio.run(main())
-      raise SystemExit(1)
       END
     - |
       py - <<'END'
-      import threading
       from eventbroker import PubSub
-      begun = threading.Event()
-      def bill(message):
-          begun.set()
-          while True:
-              broker.offset("orders", "billing")  # fails when the broker is closed
-      with PubSub(dispatcher="lanes") as broker:
-          broker.create_topic("orders")
-          broker.subscribe("orders", "billing", bill)
-          for _ in range(1 + 37):  # the message of a running handler is not counted
-              broker.publish("orders", "a")
-          begun.wait()
+      broker = PubSub()
+      broker.create_topic("orders")
+      broker.subscribe("orders", "billing", bool)
+      for _ in range(37):
+          broker.publish("orders", "a")
       raise SystemExit(1)
       END
     - |

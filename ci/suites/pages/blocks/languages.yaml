@@ -32,6 +32,6 @@ cabi/README.md:
       book, attempt 1
       yacht, attempt 1
       yacht, attempt 2
-  - starts: struct {
+  - starts: static struct {
     wrap: pubsub.c
     prints: 7 a book
