@@ -22,7 +22,7 @@ if TYPE_CHECKING:
     Publisher = Callable[[list[list[str]]], None]
 
 RETAIN = 1000
-CLOCK_STEP = 100  # the fewest messages between two readings of the clock
+CLOCK_STEP = 100  # the fewest deliveries between two readings of the clock
 
 
 def counter(counts: list[int], index: int) -> Handler:
@@ -35,9 +35,15 @@ def counter(counts: list[int], index: int) -> Handler:
     return count
 
 
-def ours(dispatcher: Literal["synchronous", "lanes", "pool"], handlers: list[Handler]) -> Publisher:
-    """Subscribes the handlers to pub-sub."""
+def ours(
+    dispatcher: Literal["synchronous", "lanes", "pool"], handlers: list[Handler], idle: int = 0
+) -> Publisher:
+    """Subscribes the handlers to pub-sub, beside this many idle topics with a subscription."""
     broker = PubSub(dispatcher=dispatcher)
+    for i in range(idle):
+        broker.create_topic(f"idle{i}")
+        broker.subscribe(f"idle{i}", "s", bool)
+        broker.publish(f"idle{i}", PAYLOAD)
     broker.create_topic(TOPIC, retain=RETAIN)
     for i, handler in enumerate(handlers):
         broker.subscribe(TOPIC, f"s{i}", handler)
@@ -91,11 +97,12 @@ def plain(handlers: list[Handler]) -> Publisher:
 
 def subscribe(queue: str, handlers: list[Handler]) -> Publisher:
     """Subscribes the handlers to the queue."""
-    match queue:
+    name, _, idle = queue.partition("+")
+    match name:
         case "drain":
-            return ours("synchronous", handlers)
+            return ours("synchronous", handlers, int(idle or 0))
         case "lanes" | "pool":
-            return ours(queue, handlers)
+            return ours(name, handlers)
         case "blinker":
             return blinker(handlers)
         case "plain":
@@ -112,7 +119,7 @@ def main(queue: str, subscribers: int) -> None:
     due = 0
     for line in sys.stdin:
         messages, _, duration = map(int, line.split())
-        steps = [[PAYLOAD] * messages] * max(1, CLOCK_STEP // messages)
+        steps = [[PAYLOAD] * messages] * max(1, CLOCK_STEP // (messages * subscribers))
         end = now() + duration
         while True:
             publish(steps)

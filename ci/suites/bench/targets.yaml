@@ -330,6 +330,9 @@ tables:
       - {what: "Python, ctypes, lanes, 10 × 100", ours: fanout ctypes lanes 10 100 -> cpu, peer: fanout python plain 10 100 -> cpu, against: queue.Queue, at_most: 1.7}
       - {what: "Python, pool, 10 × 100", ours: fanout python pool 10 100 -> cpu, peer: fanout python plain 10 100 -> cpu, against: queue.Queue, at_most: 1.5}
       - {what: "Python, drain, 1 × 1", ours: fanout python drain 1 1 -> cpu, peer: fanout python blinker 1 1 -> cpu, against: blinker, at_most: 2}
+      - {what: "Python, drain, 1 × 1, beside 3,000 idle topics", ours: fanout python drain+3000 1 1 -> cpu, peer: fanout python drain+300 1 1 -> cpu, against: beside 300, at_most: 2}
+      - {what: "Python, lanes, 1,000 × 1", ours: fanout python lanes 1000 1 -> cpu, peer: fanout python plain 1000 1 -> cpu, against: queue.Queue, at_most: 1}
+      - {what: "Python, ctypes, lanes, 1,000 × 1", ours: fanout ctypes lanes 1000 1 -> cpu, peer: fanout python plain 1000 1 -> cpu, against: queue.Queue, at_most: 1}
 
   # N+N means N processes that send and N that serve, with one topic and one thread each, in order of keys. Together
   # they send 1,000 records a second, with random ones of 1,000 keys. After a warm-up, the CPU time of all processes

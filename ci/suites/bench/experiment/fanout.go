@@ -14,6 +14,7 @@ import (
 // A QUEUE is one of:
 //
 //	drain              pub-sub with the synchronous dispatcher
+//	drain+N            the same beside N topics whose subscription has had its message; only in Python
 //	lanes, pool        pub-sub with this dispatcher, and wait_idle; not in C++
 //	plain              in Go a plain broker; in Python a queue.Queue and a thread for each subscriber
 //	watermill          gochannel, in Go
