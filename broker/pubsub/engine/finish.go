@@ -54,6 +54,7 @@ func (e *Engine) Finish(ctx context.Context, isInHandler bool) (*Walk, error) {
 	f := e.beginFinish()
 	for {
 		changes := f.changes.Load()
+		wasOver := f.isOver() // before the look, otherwise a pause of this thread could end owed work
 		hasWork, needsWalk := f.look(e)
 		if needsWalk {
 			return &Walk{engine: e, topics: e.listTopics(), finish: f}, nil
@@ -63,10 +64,10 @@ func (e *Engine) Finish(ctx context.Context, isInHandler bool) (*Walk, error) {
 		if isDone || isInHandler || e.Closed() {
 			return nil, nil
 		}
-		if clock := f.readClock(); clock.Left() < 0 && !f.liftCutOffs(e, clock.Quiet()) {
+		clock := f.readClock()
+		if wasOver && f.isOver() && !f.liftCutOffs(e, clock.Quiet()) {
 			return nil, nil
 		}
-		clock := f.readClock()
 		select {
 		case <-time.After(clock.Poll()):
 		case <-ctx.Done():
@@ -127,8 +128,13 @@ func (f *finish) admits(c *cursor) bool {
 	if c.last.isStalled || !c.hasOffersLeft() {
 		return false
 	}
+	return c.isBeforeCutOff() || !f.isOver()
+}
+
+// isOver reports whether the time for the work that is not owed has ended.
+func (f *finish) isOver() bool {
 	clock := f.readClock()
-	return c.isBeforeCutOff() || clock.Left() >= 0
+	return clock.Left() < 0
 }
 
 func (f *finish) readClock() grace.Clock {
@@ -145,7 +151,9 @@ func (f *finish) noteOwed() {
 
 // noteLatePublish precedes a publish during the finish.
 func (t *topic) noteLatePublish(isOwed bool) {
-	if t.cutOff == nil && !isOwed {
+	if isOwed {
+		t.engine.finish.Load().noteOwed() // a poll may miss a short call
+	} else if t.cutOff == nil {
 		t.cutOff = &cutOff{offset: t.end()}
 	}
 	if t.cutOff != nil {
