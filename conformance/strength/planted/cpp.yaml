@@ -296,7 +296,7 @@ bindings/cpp/include/eventbroker/pubsub.hpp:
   - {what: pubsub drops sync_sends, at: '«options.sync_sends»', to: 'true', test: Stub.PubSubOptions}
   - {what: pubsub lacks sync_sends by default, at: 'sync_sends = «true»', to: 'false', test: Stub.PubSubOptions}
   - {what: default max_payload of pubsub is too small, at: 'max_payload = «0»', to: '1024'}
-  - {what: the default policy drops, at: 'policy = Policy::«keep»', to: drop}
+  - {what: the default policy drops, at: 'policy = «Policy::keep»', to: 'Policy::drop'}
   - {what: subscribe allows a filter in a group, at: 'options.filter ? «1»', to: '0'}
   - {what: subscribe drops filter, at: '«std::move(options.filter)»', to: Filter()}
   - {what: pubsub wait_idle timeout is too short, at: '«detail::check_time("timeout", timeout).count()»', to: «» / 1000, test: Stub.Timeouts}

@@ -340,7 +340,7 @@ bindings/java/src/main/java/io/github/eventbroker/PubSubOptions.java:
   - {what: pubsub drops sync_sends, at: '«syncSends» ?', to: 'true', test: OptionsTest#syncOff}
   - {what: pubsub lacks sync_sends by default, at: 'syncSends = «true»', to: 'false', test: OptionsTest#pubSubDefaults}
 bindings/java/src/main/java/io/github/eventbroker/SubscribeOptions.java:
-  - {what: the default policy drops, at: 'PubSub.Policy.«KEEP»;', to: DROP}
+  - {what: the default policy drops, at: '«PubSub.Policy.KEEP»', to: PubSub.Policy.DROP}
   - {what: subscribe hides filter from the library, at: '«filter == null»', to: 'true'}
 bindings/java/src/main/java/io/github/eventbroker/PubSub.java:
   - {what: pubsub block_timeout is too short, at: '«Check.notNull("options", options).blockTimeout»', to: «» / 1000, test: TimeoutTest#publishing}
