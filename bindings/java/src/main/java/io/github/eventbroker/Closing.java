@@ -8,6 +8,23 @@ final class Closing {
 
     private Closing() {}
 
+    /** Ends the waits of one closing when they have delayed the end of the JVM for too long. */
+    static final class ShutdownLimit {
+        private Deadline end; // null until a wait has noticed the shutdown
+        private boolean isOver;
+
+        boolean isOver() {
+            if (end == null && Log.isShuttingDown()) {
+                end = Deadline.after(1000L * shutdownLimit);
+            }
+            if (!isOver && end != null && end.isOver()) {
+                isOver = true;
+                Log.warn("close has stopped waiting for handlers, because the JVM is shutting down", null);
+            }
+            return isOver;
+        }
+    }
+
     /** Waits for one service. Returns false if an interrupt, which remains set, or a shutdown has ended the wait. */
     static boolean awaitService(Handle service) {
         Caller caller = Caller.current();
@@ -52,15 +69,12 @@ final class Closing {
     }
 
     private static boolean awaitResult(long waiter) throws InterruptedException {
-        int secondsInShutdown = 0;
+        var limit = new ShutdownLimit();
         while (Call.run(waiter, c -> c.eventWaiterWait(0, c.log(null))) == Abi.EVENT_AGAIN) {
-            if (secondsInShutdown == shutdownLimit) {
-                Log.warn("close has stopped waiting for handlers, because the JVM is shutting down", null);
+            if (limit.isOver()) {
                 return false;
             }
-            if (!Poller.await(waiter, Deadline.after(1000)) && Log.isShuttingDown()) {
-                secondsInShutdown++;
-            }
+            Poller.await(waiter, Deadline.after(1000));
         }
         return true;
     }

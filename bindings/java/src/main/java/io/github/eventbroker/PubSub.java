@@ -118,7 +118,7 @@ public final class PubSub implements AutoCloseable {
             subscriptions.releaseEnded(); // makes the library collect cookies
             subscriptions.startPool();
         } catch (OutOfMemoryError e) { // the system has no thread left
-            closeNow();
+            closeNow(new Closing.ShutdownLimit());
             throw e;
         }
     }
@@ -307,22 +307,24 @@ public final class PubSub implements AutoCloseable {
      * timeout, and up to 10 seconds until their failures are logged. An interrupt closes the broker at once, and
      * remains set. Inside a handler, the call does not wait; it then delivers only with {@link Dispatcher#SYNCHRONOUS},
      * and only if this broker has no running handler. Closing twice is allowed. If the garbage collector closes a
-     * forgotten broker, it delivers nothing.
+     * forgotten broker, it delivers nothing. During the shutdown of the JVM, it waits for other threads at most 10
+     * seconds.
      *
      * @throws StorageException from the first call, if the broker's file may lack changes
      */
     @Override
     public void close() {
+        var limit = new Closing.ShutdownLimit();
         try {
             if (!borrowed && !handle.isClosed()) {
-                subscriptions.finish();
+                subscriptions.finish(limit);
             }
         } finally {
-            closeNow();
+            closeNow(limit);
         }
     }
 
-    private void closeNow() {
+    private void closeNow(Closing.ShutdownLimit limit) {
         boolean first = !handle.isClosed();
         try {
             handle.close();
@@ -336,7 +338,7 @@ public final class PubSub implements AutoCloseable {
             Wait.inSlices(handle, Deadline.after(Deadline.NO_LIMIT), slice -> {
                 subscriptions.settleDropped();
                 // The library would not wait on a carrier on which another virtual thread has taken a delivery.
-                return Wait.offCarrier(() -> Call.run(handle.number, c -> c.pubsubClose(slice)));
+                return limit.isOver() ? 0 : Wait.offCarrier(() -> Call.run(handle.number, c -> c.pubsubClose(slice)));
             });
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

@@ -184,7 +184,7 @@ final class Subscriptions {
      * <p>The library waits for what the handlers publish, and recognises them by the thread that has taken the
      * delivery. A virtual thread shares and changes its carrier, so a helper takes its deliveries and publishes for it.
      */
-    void finish() {
+    void finish(Closing.ShutdownLimit limit) {
         boolean mayWait = !isInsideHandler();
         Call.Body<Long> begin = c -> c.pubsubFinish(mayWait ? Wait.SLICE : 0, c.output()) == 1
                 ? c.read().int64()
@@ -201,7 +201,7 @@ final class Subscriptions {
                         return;
                     }
                 } catch (TimedOutException _) {
-                    if (!mayWait) {
+                    if (!mayWait || limit.isOver()) {
                         return;
                     }
                 }

@@ -146,9 +146,36 @@ class CloseTest {
         });
     }
 
+    /** The same program with pub-sub. */
+    static final class WithPubSub {
+        public static void main(String[] arguments) {
+            Closing.shutdownLimit = 1;
+            var broker = new PubSub(new PubSubOptions().dispatcher(PubSub.Dispatcher.LANES));
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+                broker.close();
+                System.out.println("the broker is closed");
+            }));
+            broker.createTopic("t");
+            broker.subscribe("t", "exits", (_, _) -> {
+                System.exit(7);
+                return true;
+            });
+            broker.publish("t", "a");
+        }
+    }
+
     @Test
     void aHookDoesNotWaitForEverForAHandlerThatExits(@TempDir Path folder) throws Exception {
-        Process child = LibraryTest.startChild(CloseTest.class, "", folder, "-XX:TieredStopAtLevel=1");
+        assertExits(CloseTest.class, folder);
+    }
+
+    @Test
+    void norForAHandlerOfPubSub(@TempDir Path folder) throws Exception {
+        assertExits(WithPubSub.class, folder);
+    }
+
+    private static void assertExits(Class<?> program, Path folder) throws Exception {
+        Process child = LibraryTest.startChild(program, "", folder, "-XX:TieredStopAtLevel=1");
         String output = LibraryTest.outputOf(child);
         assertTrue(output.contains("because the JVM is shutting down") && output.contains("is closed"), output);
         assertEquals(7, child.exitValue());
