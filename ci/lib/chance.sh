@@ -146,6 +146,7 @@ python_rounds() { EVENTBROKER_ROUNDS=$1 python_tests 0 "$2"; } # ROUNDS FILE
 
 python_handlers_and_members() {
     python_rounds 1 tests/test_pubsub_unsubscribe.py # 10,000 rounds
+    python_tests 0 -n auto -m slow tests/test_pubsub_free.py # 100,000 subscriptions
     python_rounds 20 tests/test_churn.py
 }
 

@@ -211,7 +211,8 @@ static PyObject *walk_through(Loop *loop, uint64_t walk, PyObject *handlers) {
     return is_ok ? PyLong_FromLongLong(has_failed ? taken : loop->confirmed) : NULL;
 }
 
-/* pubsub_drain(subscribers, caller, Message, handle, handlers) returns how many messages were confirmed, or a status. */
+/* pubsub_drain(subscribers, caller, Message, handle, handlers) returns how many messages were confirmed, or a status.
+ */
 static PyObject *pubsub_drain(PyObject *module, PyObject *const *args, Py_ssize_t count) {
     (void)module;
     Loop loop;

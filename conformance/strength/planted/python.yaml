@@ -128,12 +128,13 @@ bindings/python/src/eventbroker/_event/advanced.py:
   - {what: create_group_at takes the start 0 for none, at: 'if «start is None»:', to: 'not start', test: tests/test_history.py::test_the_time_0_is_the_oldest_start}
   - {what: join_with max_backoff is twice as long, at: '«encode_duration("max_backoff", max_backoff)»', to: 'min(2 * «», 86_400_000)'}
   - {what: join_with loses partitions, at: 'to_partitions(«owned.value»)', to: '«» & 0xFFFFFFFF'}
-  - {what: wait_idle timeout is too short, at: 'group), «timeout», TIMED_OUT', to: «» and «» / 1000, test: tests/test_timeouts.py::test_idle}
+  - {what: wait_idle timeout is too short, at: 'names, «timeout», TIMED_OUT', to: «» and «» / 1000, test: tests/test_timeouts.py::test_idle}
   - {what: wait_idle has a short timeout by default, after: 'def wait_idle(', at: '«10.0»', to: '0.01', test: tests/test_timeouts.py::test_idle}
   - {what: async wait_idle timeout is too short, at: 'group), «timeout», longest', to: «» and «» / 1000, test: tests/test_timeouts.py::test_async_idle}
   - {what: async wait_idle has a short timeout by default, after: 'def await_idle(', at: '«10.0»', to: '0.01', test: tests/test_timeouts.py::test_async_idle}
 
 bindings/python/src/eventbroker/_event/specified.py:
+  - {what: publish_many forgets max_payload, at: '= «options.max_payload» or', to: '0'}
   - {what: create_with drops groups, at: 'encode_groups(«groups»)', to: '()'}
   - {what: create_with drops partition_count, at: '*names, «count», strings', to: '0'}
   - {what: join loses a partition, at: '«call(abi.event_join, *names, owned, EVENT_MAX_PARTITIONS)»', to: 'min(«», 63)'}
@@ -338,11 +339,9 @@ bindings/python/src/eventbroker/_calls/short_call.py:
 bindings/python/src/eventbroker/_calls/broker.py:
   - {what: close drops the error of the file, at: '«error_of(status)»', to: None, test: tests/test_lost_file.py::test_only_the_first_close_raises}
   - {what: reopen forgets that the file is binary, at: '«limits.binary == 1»', to: options.binary == 1, on: python-file}
-  - {what: publish_many in a file forgets max_payload, at: '= «limits.max_payload» or', to: '0', on: python-file}
-  - {what: publish_many forgets max_payload, at: '= «options.max_payload» or', to: '0'}
+  - {what: publish_many in a file forgets max_payload, at: '_max_payload = «limits.max_payload»', to: '0', on: python-file}
   - {what: connect swaps url and name, at: '«(u, len(u), n, len(n), *rest)»', to: '(n, len(n), u, len(u), *rest)', test: tests/test_options.py::test_connect}
   - {what: connect drops max_payload, at: '«remaining.pop("max_payload", 0)»', to: '0 * «»', test: tests/test_options.py::test_connect}
-  - {what: connect drops kafka_limits, at: '«remaining.pop("kafka_limits", False)»', to: «» and False, test: tests/test_options.py::test_connect}
   - {what: connect drops max_bytes, at: '«remaining.pop("max_bytes", None)»', to: «» and None, test: tests/test_options.py::test_connect}
   - {what: connect timeout is too short, at: '«remaining.pop("timeout", 30)»', to: «» / 1000, test: tests/test_options.py::test_connect}
   - {what: connect has a short timeout by default, at: '"timeout", «30»)', to: '3', test: tests/test_options.py::test_connect}
@@ -525,16 +524,16 @@ bindings/python/src/eventbroker/_pubsub/pubsub.py:
   - {what: pubsub lacks sync by default, at: 'sync: Sync = «"sends"», binary: bool', to: 'False', test: tests/test_options.py::test_pubsub}
   - {what: subscribe drops filter, at: 'None if «filter is None»', to: 'True'}
   - {what: subscribe hides filter from the library, at: 'filtered=«filter is not None»', to: 'False'}
-  - {what: subscribe has policy block by default, after: 'def subscribe( self,', at: 'Policy = «"drop"»', to: '"block"'}
+  - {what: subscribe has policy drop by default, after: 'def subscribe( self,', at: 'Policy = «"keep"»', to: '"drop"'}
   - {what: subscriber drops group, at: 'group=«group»', to: None, test: tests/test_options.py::test_subscriber}
   - {what: subscriber drops filter, at: 'filter=«filter»', to: None, test: tests/test_options.py::test_subscriber}
   - {what: subscriber drops policy, at: 'policy=«policy»', to: '"drop"', test: tests/test_options.py::test_subscriber}
-  - {what: subscriber has policy block by default, after: 'def subscriber[H: Handler[Any]](', at: 'Policy = «"drop"»', to: '"block"', test: tests/test_options.py::test_subscriber}
-  - {what: pubsub publish cuts payload, at: '= (handle, t, len(t), data, «len(data)») status = self._try_publish', to: 'len(data.partition(b"\0")[0])'}
+  - {what: subscriber has policy drop by default, after: 'def subscriber[H: Handler[Any]](', at: 'Policy = «"keep"»', to: '"drop"', test: tests/test_options.py::test_subscriber}
+  - {what: pubsub publish cuts payload, at: 'return handle, t, len(t), data, «len(data)»', to: 'len(data.partition(b"\0")[0])'}
   - {what: pubsub publish waits too short, at: 'arguments, «self._block_timeout»,', to: «» / 1000}
   - {what: async pubsub publish returns 0 always, at: 'if status != TIMED_OUT: return «check(status)»', to: '0 * «»', test: tests/test_values.py::test_async_pubsub}
   - {what: async drain returns 0 always, at: '«await arun(partial(copy_for_thread().run, self.drain))»', to: '0 * «»', test: tests/test_values.py::test_async_pubsub}
-  - {what: pubsub wait_idle timeout is too short, at: '(handle,), «timeout»', to: «» and «» / 1000, test: tests/test_timeouts.py::test_idle}
+  - {what: pubsub wait_idle timeout is too short, at: '(wait, (), «timeout»', to: «» and «» / 1000, test: tests/test_timeouts.py::test_idle}
   - {what: pubsub wait_idle has a short timeout by default, after: 'def wait_idle(', at: '«10.0»', to: '0.01', test: tests/test_timeouts.py::test_idle}
   - {what: async pubsub wait_idle timeout is too short, at: 'self.wait_idle, «timeout»', to: «» and «» / 1000, test: tests/test_timeouts.py::test_async_idle}
   - {what: async pubsub wait_idle has a short timeout by default, after: 'def await_idle(', at: '«10.0»', to: '0.01', test: tests/test_timeouts.py::test_async_idle}

@@ -70,8 +70,9 @@ def get_slice(handle: int) -> int:
 def slices(timeout: Duration | None, short: int = SLICE) -> Iterator[int]:
     """Return how many milliseconds each call of the library may wait, until the time is over.
 
-    The main thread gets short times, so that Ctrl-C works. This is no generator, because Python
-    ignores a Ctrl-C that comes while it closes a generator.
+    The main thread gets short times, so that Ctrl-C works. So does the thread of an event loop,
+    which may turn out to block a handler. This is no generator, because Python ignores a Ctrl-C
+    that comes while it closes a generator.
 
     With greenlets each call gets 0 ms, because a call that waits would stop them all. They run
     between the calls.
@@ -79,7 +80,8 @@ def slices(timeout: Duration | None, short: int = SLICE) -> Iterator[int]:
     end = to_deadline(timeout)
     if find_greenlet_package():
         return iter(lambda: _pause(end - monotonic()), -1)
-    longest = short if threading.get_ident() == threading.main_thread().ident else _LONGEST
+    is_main = threading.get_ident() == threading.main_thread().ident
+    longest = short if is_main or current_loop() else _LONGEST
     return iter(lambda: max(0, ceil(min(1000 * (end - monotonic()), longest))), 0)
 
 

@@ -7,12 +7,11 @@ from typing import TYPE_CHECKING
 
 from eventbroker._calls import coroutines
 from eventbroker._calls.user_loop import blocking, blocking_error
-from eventbroker._calls.wait import SLICE, slices
+from eventbroker._calls.wait import slices
 from eventbroker._calls.worker import exiting
 from eventbroker._native import abi
 from eventbroker._native.constants import FORKED, TIMED_OUT
 from eventbroker._native.ffi import check
-from eventbroker._native.lazy import current_loop
 
 from .receiver import walk
 
@@ -34,7 +33,7 @@ def finish_work(handlers: Handlers) -> None:
         return
     with blocking():
         for wait in slices(None):
-            limit = 0 if is_inside else min(wait, SLICE) if current_loop() else wait
+            limit = 0 if is_inside else wait
             status, _ = walk(partial(abi.pubsub_finish, handlers.broker, limit), handlers)
             if status in (0, FORKED) or (status == TIMED_OUT and is_inside):
                 return
