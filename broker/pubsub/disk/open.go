@@ -3,8 +3,10 @@ package disk
 import (
 	"cmp"
 	"log/slog"
+	"os"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/address"
 	"github.com/eventbroker/eventbroker/broker/internal/osfile"
 	"github.com/eventbroker/eventbroker/broker/internal/wal"
 )
@@ -28,7 +30,7 @@ func open(path string, options Options, t tuning) (journal *Journal, err error) 
 	if options.Sync && options.NoSync {
 		return nil, &broker.ArgumentError{Argument: "NoSync", Reason: "cannot be combined with Sync"}
 	}
-	if err := checkLocal(path); err != nil {
+	if err := cmp.Or(checkMeant(path), checkLocal(path)); err != nil {
 		return nil, err
 	}
 	err = untilInPlace(path, func() error {
@@ -48,6 +50,14 @@ func open(path string, options Options, t tuning) (journal *Journal, err error) 
 		return nil, err
 	}
 	return journal, nil
+}
+
+// checkMeant refuses what the event broker refuses as the name of a new file, such as "memory:" or "~/state.db".
+func checkMeant(path string) error {
+	if _, err := os.Lstat(path); err == nil || path == "" {
+		return nil
+	}
+	return address.CheckFile(path)
 }
 
 // open reads the locked file, and prepares it for changes.

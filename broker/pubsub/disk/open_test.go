@@ -31,7 +31,9 @@ func TestOpen_Path(t *testing.T) {
 		{"", "is empty"},
 		{folder, "is a folder"},
 		{filepath.Join(folder, "none", "file"), "is in a folder that does not exist"},
-		{"a\x00b", "cannot be opened: invalid argument"},
+		{"memory:", "must name a file, not memory or a cluster"},
+		{"~/state.db", "put ./ before it."},
+		{"a\x00b", "first create it as an empty file."},
 	}...) {
 		_, err := disk.Open(c.path, disk.Options{})
 		var argument *broker.ArgumentError
