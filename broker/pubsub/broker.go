@@ -121,9 +121,9 @@ func New(options Options) (*Broker, error) {
 }
 
 // Close closes the broker. Without a journal, the handlers first get the waiting messages, and those that they publish
-// meanwhile; with [Synchronous], Close calls them. Retries, and the messages of other publishers, get as much time
-// again, but at least a second. Close logs the number of messages that are left. To leave a subscription's messages, or
-// to cancel its handler, call [Broker.Unsubscribe] first.
+// meanwhile, each up to three times; with [Synchronous], Close calls them. Further retries, and the messages of other
+// publishers, get as much time again, but at least a second. Close logs the number of messages that are left. To leave
+// a subscription's messages, or to cancel its handler, call [Broker.Unsubscribe] first.
 //
 // Close then cancels the context of the running handlers and waits until they return; no other handler starts. Calls
 // that wait, and later calls, fail with [broker.ErrClosed]. Closing twice is allowed.
@@ -132,8 +132,9 @@ func New(options Options) (*Broker, error) {
 // lack changes. Check it if your program only consumes messages: with [Lanes] and [Pool], no
 // other call tells you that the outcomes of handlers cannot be saved.
 //
-// Close does not wait for handlers that have exceeded Options.HandlerTimeout. If
-// a handler calls Close, Close does not wait for any handler, and returns nil.
+// Close gives handlers that have exceeded Options.HandlerTimeout only the time of the retries. If a handler calls
+// Close, it does not wait for the running handlers at the end, and returns nil. If that is the broker's own handler,
+// Close also leaves the waiting messages.
 func (b *Broker) Close() error {
 	isInHandler := insideHandler()
 	b.finishAndClose(isInHandler)

@@ -97,10 +97,10 @@ func deliverAll(t *testing.T, b *Broker) {
 	require.NoError(t, b.WaitIdle(t.Context()))
 }
 
-// closeAtOnce closes a broker with workers as a handler would, without the waiting messages. Then it waits for the
+// closeAtOnce closes a broker as its own handler would, without the waiting messages. Then it waits for the
 // running calls.
 func closeAtOnce(b *Broker) error {
-	b.finishAndClose(true)
+	b.engine.Close()
 	return b.Close()
 }
 

@@ -115,7 +115,7 @@ func TestClose_FollowsAChainOfHandlers_PS22(t *testing.T) {
 	}
 }
 
-// Without a clock, a handler often publishes and returns between two looks of the closing.
+// Without a clock, a handler often publishes and returns between two polls of the closing.
 func TestClose_FollowsAQuickChain_PS22(t *testing.T) {
 	for _, o := range dispatchers {
 		for range 20 {
@@ -227,12 +227,11 @@ func TestClose_ServesTheOthersBesideATimedOutCall_PS22(t *testing.T) {
 		require.NoError(t, b.Subscribe("t", "hangs", handler))
 		other := record(t, b, "other", nil)
 		publish(t, b, "x", "y")
-		assert.InDelta(t, 60, timeClose(t, b).Seconds(), 1)
+		assert.InDelta(t, 120, timeClose(t, b).Seconds(), 2, "the call gets the time of other work")
 		assert.Equal(t, "x1 y1", other.String())
 	})
 }
 
-// Only the synchronous dispatcher delivers then, because that needs no wait.
 func TestClose_InAHandlerOfAnotherBroker_PS22(t *testing.T) {
 	withEachDispatcher(t, func(t *testing.T, o Options) {
 		b, other := open(t, o), open(t, Options{})
@@ -243,7 +242,7 @@ func TestClose_InAHandlerOfAnotherBroker_PS22(t *testing.T) {
 		record(t, other, "closes", func(context.Context, Message) error { return b.Close() })
 		publish(t, other, "x")
 		require.Equal(t, 1, drain(t, other))
-		assert.EqualValues(t, map[Dispatcher]int{Synchronous: 2}[o.Dispatcher], calls.Load())
+		assert.EqualValues(t, 2, calls.Load())
 	})
 }
 
@@ -299,5 +298,119 @@ func TestClose_Twice_BothWaitForAllMessages_PS22(t *testing.T) {
 			})
 		}
 		closers.Wait()
+	})
+}
+
+func TestClose_InHandlersOfEachOther_PS22(t *testing.T) {
+	withFakeClock(t, func(t *testing.T, o Options) {
+		brokers := []*Broker{open(t, o), open(t, o)}
+		var closers sync.WaitGroup
+		for i, b := range brokers {
+			closers.Add(1)
+			record(t, b, "a", func(context.Context, Message) error {
+				defer closers.Done()
+				time.Sleep(time.Millisecond)
+				return brokers[1-i].Close()
+			})
+			publish(t, b, "x")
+		}
+		closers.Wait()
+	})
+}
+
+// The back-off grows from message to message, far beyond the time that retries get.
+func TestClose_GetsPastARowOfBadMessages_PS22(t *testing.T) {
+	for _, before := range []time.Duration{0, 4 * time.Second} {
+		withEachDispatcher(t, func(t *testing.T, o Options) {
+			b := open(t, o)
+			a := record(t, b, "a", failFirst("bad", NoLimit))
+			publish(t, b, slices.Repeat([]string{"bad"}, 100)...)
+			publish(t, b, "good")
+			time.Sleep(before)
+			assert.Less(t, timeClose(t, b), 2*time.Second)
+			assert.Equal(t, 300, strings.Count(a.String(), "bad"))
+			assert.Contains(t, a.String(), "good")
+		})
+	}
+}
+
+func TestClose_GivesOtherWorkItsTimeOnlyOnce_PS22(t *testing.T) {
+	withEachDispatcher(t, func(t *testing.T, o Options) {
+		b := openWithTopics(t, o)
+		var ticks atomic.Int64
+		require.NoError(t, b.Subscribe("u", "ticks", slow(100*time.Millisecond, &ticks)))
+		a := record(t, b, "a", func(_ context.Context, m Message) error {
+			time.Sleep(60 * time.Millisecond)
+			return map[int]error{1: errNo}[m.Attempt]
+		})
+		publish(t, b, "p", "q", "r", "s")
+		var publisher sync.WaitGroup
+		publisher.Go(func() {
+			for err := error(nil); err == nil; _, err = b.Publish("u", "tick") {
+				time.Sleep(50 * time.Millisecond)
+			}
+		})
+		assert.Less(t, timeClose(t, b), 3*time.Second)
+		assert.Contains(t, a.String(), "s2")
+		publisher.Wait()
+	})
+}
+
+func TestClose_EndsBesideEndlessRewinds_PS22(t *testing.T) {
+	for name, rewind := range map[string]func(*Broker) error{
+		"redeliver": func(b *Broker) error { _, err := b.Redeliver("t", "a"); return err },
+		"seek":      func(b *Broker) error { _, err := b.Seek("t", "a", 0); return err },
+	} {
+		t.Run(name, func(t *testing.T) {
+			withEachDispatcher(t, func(t *testing.T, o Options) {
+				o.MaxAttempts = 1
+				b := open(t, o)
+				record(t, b, "a", func(context.Context, Message) error {
+					time.Sleep(50 * time.Millisecond)
+					return errNo
+				})
+				publish(t, b, slices.Repeat([]string{"x"}, 30)...)
+				var supervisor sync.WaitGroup
+				supervisor.Go(func() {
+					for began := time.Now(); time.Since(began) < time.Minute && rewind(b) == nil; {
+						time.Sleep(time.Second)
+					}
+				})
+				assert.Less(t, timeClose(t, b), 10*time.Second)
+				supervisor.Wait()
+			})
+		})
+	}
+}
+
+func TestClose_DeliversWhatAHandlerPublishesAfterItHasLeft_PS22(t *testing.T) {
+	withEachDispatcher(t, func(t *testing.T, o Options) {
+		b := openWithTopics(t, o)
+		var calls atomic.Int64
+		require.NoError(t, b.Subscribe("u", "next", slow(time.Second, &calls)))
+		record(t, b, "once", func(context.Context, Message) error {
+			_, _ = b.Unsubscribe("t", "once")
+			time.Sleep(time.Minute)
+			_, err := b.Publish("u", "result")
+			return err
+		})
+		publish(t, b, "x")
+		require.NoError(t, b.Close())
+		assert.EqualValues(t, 1, calls.Load())
+	})
+}
+
+func TestClose_GoesOnAfterACallThatIsALittleLate_PS22(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		b := open(t, Options{Dispatcher: Pool, HandlerTimeout: 50 * time.Millisecond})
+		a := record(t, b, "a", func(_ context.Context, m Message) error {
+			if m.Payload == "x" && m.Attempt == 1 {
+				time.Sleep(70 * time.Millisecond)
+			}
+			return nil
+		})
+		publish(t, b, "x", "y")
+		require.NoError(t, b.Close())
+		assert.Equal(t, "x1 x2 y1", a.String())
 	})
 }

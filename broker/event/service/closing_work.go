@@ -71,7 +71,7 @@ func (w *lastWork) await(ctx context.Context) {
 		}
 		lastEnds = ends
 		if isOwed {
-			clock.NoteOwed()
+			clock = clock.WithOwed()
 		}
 		if clock.Left() < 0 && !w.liftCutOffs(clock.Quiet()) {
 			return

@@ -7,13 +7,15 @@ package grace
 
 import "time"
 
+// Least is the shortest time that other work gets.
+const Least = time.Second
+
 const (
-	least        = time.Second
 	shortestPoll = 100 * time.Microsecond
 	longestPoll  = time.Second
 )
 
-// A Clock measures one closing. It is not safe for concurrent use.
+// A Clock measures one closing.
 type Clock struct {
 	began   time.Time
 	owedFor time.Duration
@@ -23,18 +25,18 @@ type Clock struct {
 func Start() Clock { return Clock{began: time.Now()} }
 
 // Elapsed returns the time since the closing began.
-func (c *Clock) Elapsed() time.Duration { return time.Since(c.began) }
+func (c Clock) Elapsed() time.Duration { return time.Since(c.began) }
 
-// NoteOwed says that owed work has lasted until now.
-func (c *Clock) NoteOwed() { c.owedFor = c.Elapsed() }
+// WithOwed returns the clock after owed work that has lasted until now.
+func (c Clock) WithOwed() Clock { return Clock{c.began, c.Elapsed()} }
 
 // Left returns how long other work may go on. It is negative if that time is over.
-func (c *Clock) Left() time.Duration { return c.owedFor + c.length() - c.Elapsed() }
+func (c Clock) Left() time.Duration { return c.owedFor + c.length() - c.Elapsed() }
 
 // Quiet returns how long a topic must have got nothing before its senders count as finished.
-func (c *Clock) Quiet() time.Duration { return c.length() / 2 }
+func (c Clock) Quiet() time.Duration { return c.length() / 2 }
 
-// Poll returns how long to sleep before the next look. A closing polls, so that a handler pays nothing for it.
-func (c *Clock) Poll() time.Duration { return min(max(c.Elapsed()/64, shortestPoll), longestPoll) }
+// Poll returns how long to sleep before the next poll. A closing polls, so that a handler pays nothing for it.
+func (c Clock) Poll() time.Duration { return min(max(c.Elapsed()/64, shortestPoll), longestPoll) }
 
-func (c *Clock) length() time.Duration { return max(c.owedFor, least) }
+func (c Clock) length() time.Duration { return max(c.owedFor, Least) }

@@ -16,7 +16,7 @@ type kind byte
 const (
 	topicFrame   kind = 1 + iota // offset of the first message, retain, name
 	messageFrame                 // offset, how many of the earliest messages it removes, payload
-	// cursor, next, attempts, lost, again, retries, 1 if it holds messages; the number of added dead letters, and for
+	// cursor, next, attempts, lost, again, retries, 1 if it keeps messages; the number of added dead letters, and for
 	// each its ID, offset, attempts, payload and error; the number of dropped dead letters, and their IDs
 	saveFrame
 	forgetFrame // cursor
@@ -86,7 +86,7 @@ func (c *change) appendBody(b []byte) []byte {
 	}
 	p := c.progress
 	b = appendCursor(b, c.cursor)
-	b = appendFlag(appendNumbers(b, p.Next, int64(p.Attempts), p.Lost, p.Again, int64(p.Retries)), p.Holds)
+	b = appendFlag(appendNumbers(b, p.Next, int64(p.Attempts), p.Lost, p.Again, int64(p.Retries)), p.Keeps)
 	b = appendNumbers(b, int64(len(c.add)))
 	for _, l := range c.add {
 		b = appendText(appendText(appendNumbers(b, l.ID, l.Offset, int64(l.Attempts)), l.Payload), l.Error)
@@ -133,7 +133,7 @@ func decodeChange(body []byte) (change, error) {
 		c.cursor = d.cursor()
 		c.progress = engine.Progress{
 			Next: d.number(), Attempts: int(d.number()), Lost: d.number(), Again: d.number(), Retries: int(d.number()),
-			Holds: d.number() == 1,
+			Keeps: d.number() == 1,
 		}
 		for range d.count() {
 			c.add = append(c.add, engine.DeadLetter{

@@ -185,3 +185,26 @@ func TestBroker_KeepsTheLongestMessageAsADeadLetter(t *testing.T) {
 	assert.Equal(t, []int{len(payload), len(payload)}, got)
 	require.NoError(t, b.Close())
 }
+
+// No later message tells the journal what to remove.
+func TestKeep_ReleasesTheMessagesOfAQuietTopic(t *testing.T) {
+	quiet(t)
+	for name, release := range map[string]func(*pubsub.Broker){
+		"drain":       func(b *pubsub.Broker) { must(b.Drain()) },
+		"unsubscribe": func(b *pubsub.Broker) { must(b.Unsubscribe("t", "a")) },
+	} {
+		path := newPath(t)
+		j := openQuickly(t, path)
+		b := openBroker(j, 1)
+		check(errors.Join(b.Subscribe("t", "a", accept), b.Subscribe("t", "b", accept)))
+		publishMany(b, 10)
+		must(b.Seek("t", "b", 10))
+		assert.Len(t, must(j.Load())[0].Payloads, 10, name)
+		release(b)
+		assert.Len(t, must(j.Load())[0].Payloads, 1, name)
+		require.NoError(t, b.Close())
+		j = openQuickly(t, path)
+		assert.Len(t, must(j.Load())[0].Payloads, 1, name)
+		require.NoError(t, j.Close())
+	}
+}

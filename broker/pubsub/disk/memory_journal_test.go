@@ -130,7 +130,7 @@ func (m *memory) next(draw func(below int) int) call {
 			Attempts: draw(3),
 			Lost:     int64(draw(3)),
 			Again:    int64(draw(3)),
-			Holds:    len(add) == 1,
+			Keeps:    len(add) == 1,
 		}
 		return call{"save", func(j engine.Journal) error { return j.Save(topic, cursor, progress, add, drop) }}
 	default:

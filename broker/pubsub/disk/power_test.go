@@ -12,6 +12,7 @@ import (
 	"sync/atomic"
 	"syscall"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -84,8 +85,12 @@ func recordLoad(t *testing.T, dispatcher pubsub.Dispatcher, options disk.Options
 		})
 	}
 	publishers.Wait()
+	require.Eventually(t, func() bool { // it begins only when the subscriptions have released enough
+		d.mu.Lock()
+		defer d.mu.Unlock()
+		return compactions(d.events) > 0
+	}, time.Minute, time.Millisecond)
 	require.NoError(t, b.Close())
-	require.Positive(t, compactions(d.events))
 	return d.events
 }
 

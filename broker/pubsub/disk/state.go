@@ -118,10 +118,8 @@ func (s *state) apply(c *change) {
 	t := s.topics[c.topic]
 	switch c.kind {
 	case messageFrame:
-		for _, payload := range t.payloads[:c.removes] {
-			s.size -= messageOverhead + int64(len(payload))
-		}
-		t.payloads = append(dropFront(t.payloads, int(c.removes), s.isLent), c.text)
+		s.removeFirst(t, c.removes)
+		t.payloads = append(t.payloads, c.text)
 		t.earliest = c.offset + 1 - int64(len(t.payloads))
 		s.size += messageOverhead + int64(len(c.text))
 	case saveFrame:
@@ -133,8 +131,35 @@ func (s *state) apply(c *change) {
 			}
 			s.size -= cursorOverhead + int64(len(c.cursor.Name))
 			delete(t.cursors, c.cursor)
+			s.release(t, cursor.Progress)
 		}
 	}
+}
+
+func (s *state) removeFirst(t *topicState, messages int64) {
+	for _, payload := range t.payloads[:messages] {
+		s.size -= messageOverhead + int64(len(payload))
+	}
+	t.payloads = dropFront(t.payloads, int(messages), s.isLent)
+	t.earliest += messages
+}
+
+// release removes the messages that only a cursor with this earlier progress has kept. The engine says what to remove
+// only with the next message, which may never come.
+func (s *state) release(t *topicState, before engine.Progress) {
+	first := t.end() - int64(t.retain)
+	if t.retain == 0 || !before.Keeps || before.Next > t.earliest || first <= t.earliest {
+		return
+	}
+	for _, cursor := range t.cursors {
+		if cursor.Progress.Keeps {
+			first = min(first, cursor.Progress.Next)
+		}
+		if first <= t.earliest {
+			return
+		}
+	}
+	s.removeFirst(t, first-t.earliest)
 }
 
 func (s *state) save(t *topicState, c *change) {
@@ -144,7 +169,11 @@ func (s *state) save(t *topicState, c *change) {
 		t.cursors[c.cursor] = cursor
 		s.size += cursorOverhead + int64(len(c.cursor.Name))
 	}
+	before := cursor.Progress
 	cursor.Progress = c.progress
+	if before != c.progress { // a snapshot repeats the progress, and may not have all cursors yet
+		s.release(t, before)
+	}
 	// A snapshot may share the list, so a change anywhere but at its ends makes a new one.
 	for _, l := range c.add {
 		l = engine.DeadLetter{ID: l.ID, Offset: l.Offset, Payload: l.Payload, Attempts: l.Attempts, Error: l.Error}

@@ -65,10 +65,10 @@ func (d *Delivery) stepForward(room int) bool {
 	}
 	c.progress.Next = next
 	c.progress.Attempts = 0
-	if d.Offset == t.holders.floor {
+	if d.Offset == t.keepers.floor {
 		t.leaveFloor(c)
 	}
-	c.endFailures()
+	c.backoff = 0
 	t.wakePublishers()
 	d.Offset = next
 	d.Payload = payload

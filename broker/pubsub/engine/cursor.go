@@ -35,7 +35,7 @@ type cursor struct {
 	retryAt    time.Time     // when retryTimer fires
 
 	place       int // in the topic's roster, if it has members
-	holderIndex int // in the topic's holders, if it holds messages
+	keeperIndex int // in the topic's keepers, if it holds messages
 
 	failures failureLog
 	drops    dropLog
@@ -65,12 +65,11 @@ func (c *cursor) nextMessage() (offset int64, payload string) {
 	return c.progress.Next, *c.topic.log.At(c.progress.Next)
 }
 
-// nextPosition returns the offset of the next message, and its ID if it is a dead letter.
-func (c *cursor) nextPosition() (offset, deadLetterID int64) {
+func (c *cursor) nextPosition() position {
 	if c.hasRedelivery() {
-		return c.deadLetters[0].Offset, c.deadLetters[0].ID
+		return position{c.deadLetters[0].Offset, c.deadLetters[0].ID}
 	}
-	return c.progress.Next, noDeadLetter
+	return position{c.progress.Next, noDeadLetter}
 }
 
 func (c *cursor) nextAttempt() int {
@@ -103,7 +102,7 @@ func (c *cursor) begin(d *Delivery) {
 	d.Tag = c.turn.tag
 	d.seeks = c.seeks
 	d.Offset, d.Payload = c.nextMessage()
-	_, d.deadLetterID = c.nextPosition()
+	d.deadLetterID = c.nextPosition().deadLetterID
 	d.Attempt = c.nextAttempt()
 	c.busy = true
 	c.running = d
@@ -184,14 +183,6 @@ func (c *cursor) apply(ch change) {
 func (c *cursor) notRedelivering() []DeadLetter {
 	first := sort.Search(len(c.deadLetters), func(i int) bool { return c.deadLetters[i].ID > c.progress.Again })
 	return c.deadLetters[first:]
-}
-
-// endFailures follows a confirmation (PS-11).
-func (c *cursor) endFailures() {
-	if c.backoff != 0 {
-		c.backoff = 0
-		c.last.hasRecovered = c.topic.engine.finish.Load() != nil
-	}
 }
 
 // changeToSkip returns the change that skips removed messages (PS-13).

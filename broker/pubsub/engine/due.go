@@ -24,10 +24,12 @@ func (d *dueTopics) next(from int) (place int, found bool) {
 }
 
 // A roster has the cursors of a topic that have members, in the order in which a drain serves them: the order in which
-// their first members subscribed (PS-05, PS-14). The list never changes, so a walk needs no copy. The topic's lock
-// guards the marks.
+// their first members subscribed (PS-05, PS-14). No cursor changes its place, so a walk needs no copy. The topic's lock
+// guards it.
 type roster struct {
 	cursors []*cursor
+	gap     cursor // has no members, and takes the places of the subscriptions that have ended
+	gaps    int
 	dueFrom int      // all cursors from this place on are due, so that a publish marks them in one step
 	due     indexSet // the places of the due cursors before dueFrom
 }
@@ -50,10 +52,10 @@ func (r *roster) unmark(place int) {
 	r.due.remove(place)
 }
 
-// currentRoster returns the roster, and builds it if a subscription has begun or ended since the last call.
+// currentRoster returns the roster, and builds it if the last one was dropped.
 func (t *topic) currentRoster() *roster {
 	if t.roster == nil {
-		t.roster = &roster{}
+		t.roster = &roster{gap: cursor{topic: t}}
 		for s := range subscriptions(&t.subs) {
 			if s.inCursor.Prev() == nil {
 				s.cursor.place = len(t.roster.cursors)
@@ -64,7 +66,29 @@ func (t *topic) currentRoster() *roster {
 	return t.roster
 }
 
-// dropRoster follows a change of the subscriptions. A walk that still has the old roster visits all its cursors.
+// enlist follows the first member of a cursor.
+func (t *topic) enlist(c *cursor) {
+	if r := t.roster; r != nil {
+		c.place = len(r.cursors)
+		r.cursors = append(r.cursors, c)
+	}
+}
+
+// delist precedes the end of a cursor's first member.
+func (t *topic) delist(c *cursor) {
+	r := t.roster
+	if r == nil {
+		return
+	}
+	// A group goes to another place, but a walk must still find it at the old one (PS-14).
+	if r.gaps++; c.id.Group || r.gaps > len(r.cursors)/2 {
+		t.dropRoster()
+		return
+	}
+	r.cursors[c.place] = &r.gap
+}
+
+// dropRoster makes the next visit build a new roster. A walk that still has the old roster visits all its cursors.
 func (t *topic) dropRoster() {
 	if t.roster != nil {
 		t.roster.dueFrom = 0

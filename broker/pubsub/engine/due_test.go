@@ -60,6 +60,10 @@ func TestDrainAndWaitIdleVisitNothingIdle_PS23(t *testing.T) {
 			_, err = e.TryPublish(topics[busy].name, "y")
 			require.NoError(t, err)
 			require.Equal(t, 2, deliverAll(t, e))
+			subscribe(t, e, "visitor")
+			_, err = e.Unsubscribe("t", "visitor")
+			require.NoError(t, err)
+			require.Same(t, roster, e.topics["t"].roster, "a new roster would visit all subscriptions")
 		}()
 	}
 }

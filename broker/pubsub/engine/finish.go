@@ -10,15 +10,8 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/grace"
 )
 
-// lastOffers is how often the walks of a closing offer a subscription the same message. They have no back-offs, so
-// without this limit a failing handler would be called in a hot loop.
-const lastOffers = DefaultMaxAttempts
-
-// A finish is the first step of closing: the handlers get the messages that would otherwise be lost (PS-22).
-//
-// The first attempts of the messages are *owed*, up to the *cut-off* of their topic. A topic gets a cut-off when a
-// thread publishes to it without handling an owed message. That thread may be one that a handler has started, so the
-// cut-off is lifted if the publishing ends.
+// A finish is the first step of closing: the handlers get the messages that would otherwise be lost (PS-22). It waits
+// for the owed calls, which owed.go defines, and gives other work the time of package grace.
 type finish struct {
 	closer  holder.Thread
 	changes atomic.Int64 // counts the events that may have given a cursor a message
@@ -27,53 +20,33 @@ type finish struct {
 	clock grace.Clock
 }
 
-// A cutOff ends the owed messages of a topic.
-type cutOff struct {
-	offset    int64
-	published time.Time // when the topic has got its last message
-}
-
-// lastWork is what a finish knows about a cursor.
-type lastWork struct {
-	isStalled    bool  // the finish has ended its handler's wait for room, so it gets no more messages
-	hasRecovered bool  // it has confirmed a message after a back-off; a poll may miss that call
-	offers       int   // of the following message, by the finish's walks
-	offset       int64 // of that message
-	deadLetterID int64
-}
-
 // Finish lets the handlers get the messages that [Engine.Close] would lose. It returns nil if nothing is left to wait
 // for, and fails with ctx.Err() if ctx ends first; call it again to go on. With [Synchronous], it may return a walk.
 // Then deliver all its messages, and call Finish again.
 //
-// A caller that is in a handler might wait for itself. So it only gets walks, and only while no call is running.
+// A caller that is in a handler must not wait for itself. With [Synchronous], it only gets walks, and only while no
+// call is running. Otherwise it returns as soon as a handler of this engine is in Finish, too.
 func (e *Engine) Finish(ctx context.Context, isInHandler bool) (*Walk, error) {
-	if e.options.Journal != nil || (isInHandler && (e.hasWorkers() || e.calls.areRunning())) {
+	if e.options.Journal != nil || (isInHandler && !e.hasWorkers() && e.calls.areRunning()) {
 		return nil, nil
 	}
-	f := e.beginFinish()
-	for {
-		changes := f.changes.Load()
-		wasOver := f.isOver() // before the look, otherwise a pause of this thread could end owed work
-		hasWork, needsWalk := f.look(e)
-		if needsWalk {
-			return &Walk{engine: e, topics: e.listTopics(), finish: f}, nil
-		}
-		// A handler may have published to a topic and returned, both after the look at that topic.
-		isDone := !hasWork && changes == f.changes.Load()
-		if isDone || isInHandler || e.Closed() {
-			return nil, nil
-		}
-		clock := f.readClock()
-		if wasOver && f.isOver() && !f.liftCutOffs(e, clock.Quiet()) {
-			return nil, nil
+	for _, d := range findDeliveries() {
+		d.topic.engine.finishingHandlers.Add(1)
+		defer d.topic.engine.finishingHandlers.Add(-1)
+	}
+	for !isInHandler || e.finishingHandlers.Load() == 0 {
+		f := e.beginFinish()
+		walk, goesOn := f.step(e)
+		if walk != nil || !goesOn || (isInHandler && !e.hasWorkers()) {
+			return walk, nil
 		}
 		select {
-		case <-time.After(clock.Poll()):
+		case <-time.After(f.readClock().Poll()):
 		case <-ctx.Done():
 			return nil, ctx.Err()
 		}
 	}
+	return nil, nil
 }
 
 func (e *Engine) beginFinish() *finish {
@@ -84,36 +57,70 @@ func (e *Engine) beginFinish() *finish {
 	return e.finish.Load()
 }
 
-// look reports whether a handler runs or will soon, and whether a walk would find a message.
-func (f *finish) look(e *Engine) (hasWork, needsWalk bool) {
+// step returns the next walk, or reports whether the finish must wait.
+func (f *finish) step(e *Engine) (walk *Walk, goesOn bool) {
+	changes := f.changes.Load()
+	wasOver := f.isOver() // before the poll, otherwise a pause of this thread could end owed work
+	work := f.poll(e)
+	// Owed messages get walks of their own. Otherwise the time of the others would count as owed, and double with
+	// each walk.
+	if work.hasOwedOffer || (work.hasOtherOffer && !f.isOver()) {
+		return &Walk{engine: e, topics: e.listTopics(), finish: f, isForOwed: work.hasOwedOffer}, true
+	}
+	// A handler may have published to a topic and returned, both after the poll of that topic.
+	if (!work.exists && changes == f.changes.Load()) || e.Closed() {
+		return nil, false
+	}
+	return nil, !wasOver || !f.isOver() || f.liftCutOffs(e)
+}
+
+// work is what a poll has found.
+type work struct {
+	exists                      bool // a handler runs, or will soon
+	hasOwedOffer, hasOtherOffer bool // a walk would find such a message
+}
+
+// poll also notes owed work in the clock, and ends the back-offs that are too long for it.
+func (f *finish) poll(e *Engine) (w work) {
 	isOwed := false
 	var nextRetry time.Time
 	for c := range e.unsettledCursors() {
-		isAtWork := c.running != nil || c.queued != nil
-		isOwed = isOwed || (c.isBeforeCutOff() && (c.last.hasRecovered || (isAtWork && c.isAtFirstAttempt())))
-		c.last.hasRecovered = false
+		if c.retryTimer != nil && c.skipsBackoff() {
+			c.topic.resume(c)
+		}
 		switch {
 		case c.last.isStalled:
-		case isAtWork:
-			hasWork = true
-		case c.retryTimer != nil && (nextRetry.IsZero() || c.retryAt.Before(nextRetry)):
-			nextRetry = c.retryAt
+		case c.running != nil || c.queued != nil:
+			w.exists = true
+			isOwed = isOwed || c.isOwed()
+		case c.busy: // between two calls of a drain, or in a call that has timed out
+			w.exists = true
+		case c.retryTimer != nil:
+			if nextRetry.IsZero() || c.retryAt.Before(nextRetry) {
+				nextRetry = c.retryAt
+			}
 		case !e.hasWorkers() && c.hasOffersLeft():
-			hasWork = true
-			needsWalk = needsWalk || (!c.busy && f.admits(c))
+			w.exists = true
+			w.hasOwedOffer = w.hasOwedOffer || c.isOwed()
+			w.hasOtherOffer = true
 		}
+	}
+	for d := range e.orphans.Range {
+		w.exists = true
+		isOwed = isOwed || d.(*Delivery).lockAndIsOwed()
 	}
 	if isOwed {
 		f.noteOwed()
 	}
-	clock := f.readClock() // only now, because owed work extends the time
-	retriesInTime := !nextRetry.IsZero() && time.Until(nextRetry) < clock.Left()
-	return hasWork || retriesInTime, needsWalk
+	// Only now, because owed work extends the time.
+	w.exists = w.exists || (!nextRetry.IsZero() && time.Until(nextRetry) < f.readClock().Left())
+	return w
 }
 
-// liftCutOffs removes the cut-offs of the topics that have messages left, and have got none for this long. It reports
-// whether it has removed any.
-func (f *finish) liftCutOffs(e *Engine, quiet time.Duration) (hasLifted bool) {
+// liftCutOffs removes the cut-offs of the topics that have messages left, and whose publishers seem to have ended. It
+// reports whether it has removed any.
+func (f *finish) liftCutOffs(e *Engine) (hasLifted bool) {
+	quiet := f.readClock().Quiet()
 	for c := range e.unsettledCursors() {
 		if t := c.topic; t.cutOff != nil && time.Since(t.cutOff.published) >= quiet {
 			t.cutOff = nil
@@ -123,19 +130,16 @@ func (f *finish) liftCutOffs(e *Engine, quiet time.Duration) (hasLifted bool) {
 	return hasLifted
 }
 
-// admits reports whether a walk of the finish may offer the cursor its next message. The caller holds the topic's lock.
-func (f *finish) admits(c *cursor) bool {
+// admits reports whether a walk of a finish may offer the cursor its next message.
+func (w *Walk) admits(c *cursor) bool {
 	if c.last.isStalled || !c.hasOffersLeft() {
 		return false
 	}
-	return c.isBeforeCutOff() || !f.isOver()
+	return c.isOwed() || (!w.isForOwed && !w.finish.isOver())
 }
 
 // isOver reports whether the time for the work that is not owed has ended.
-func (f *finish) isOver() bool {
-	clock := f.readClock()
-	return clock.Left() < 0
-}
+func (f *finish) isOver() bool { return f.readClock().Left() < 0 }
 
 func (f *finish) readClock() grace.Clock {
 	f.mu.Lock()
@@ -146,42 +150,5 @@ func (f *finish) readClock() grace.Clock {
 func (f *finish) noteOwed() {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	f.clock.NoteOwed()
-}
-
-// noteLatePublish precedes a publish during the finish.
-func (t *topic) noteLatePublish(isOwed bool) {
-	if isOwed {
-		t.engine.finish.Load().noteOwed() // a poll may miss a short call
-	} else if t.cutOff == nil {
-		t.cutOff = &cutOff{offset: t.end()}
-	}
-	if t.cutOff != nil {
-		t.cutOff.published = time.Now()
-	}
-}
-
-func (t *topic) isBeforeCutOff(offset int64) bool { return t.cutOff == nil || offset < t.cutOff.offset }
-
-func (d *Delivery) isOwed() bool { return d.Attempt == 1 && d.topic.isBeforeCutOff(d.Offset) }
-
-func (c *cursor) isBeforeCutOff() bool {
-	offset, _ := c.nextPosition()
-	return c.topic.isBeforeCutOff(offset)
-}
-
-func (c *cursor) isAtFirstAttempt() bool { return c.nextAttempt() == 1 }
-
-// hasOffersLeft reports whether the walks of the finish may offer the cursor's next message once more.
-func (c *cursor) hasOffersLeft() bool {
-	offset, deadLetterID := c.nextPosition()
-	return c.last.offers < lastOffers || c.last.offset != offset || c.last.deadLetterID != deadLetterID
-}
-
-// countOffer follows a delivery by a walk of the finish.
-func (c *cursor) countOffer(d *Delivery) {
-	if c.last.offset != d.Offset || c.last.deadLetterID != d.deadLetterID {
-		c.last.offers, c.last.offset, c.last.deadLetterID = 0, d.Offset, d.deadLetterID
-	}
-	c.last.offers++
+	f.clock = f.clock.WithOwed()
 }

@@ -43,11 +43,9 @@ func (e *Engine) SetDrainCheck(isInDrain func() bool) { e.isInDrain = isInDrain 
 
 // isInOwedHandler reports whether the calling thread handles an owed message of this engine. The caller holds no lock.
 func (e *Engine) isInOwedHandler() bool {
-	for _, h := range holder.Find(holder.Current()) {
-		if d, ok := h.Delivery.(*Delivery); ok && d.topic.engine == e {
-			d.topic.mu.Lock()
-			defer d.topic.mu.Unlock()
-			return d.isOwed()
+	for _, d := range findDeliveries() {
+		if d.topic.engine == e {
+			return d.lockAndIsOwed()
 		}
 	}
 	if e.hasWorkers() || e.isInDrain == nil || !e.isInDrain() {
@@ -59,4 +57,14 @@ func (e *Engine) isInOwedHandler() bool {
 		}
 	}
 	return false
+}
+
+// findDeliveries returns the deliveries of all engines whose handlers the calling thread runs.
+func findDeliveries() (found []*Delivery) {
+	for _, h := range holder.Find(holder.Current()) {
+		if d, ok := h.Delivery.(*Delivery); ok {
+			found = append(found, d)
+		}
+	}
+	return found
 }

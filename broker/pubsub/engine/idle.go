@@ -21,7 +21,7 @@ func (e *Engine) WaitIdle(ctx context.Context) error {
 		case e.Closed():
 			return broker.ErrClosed
 		case len(left.done) > 0:
-		case isAnyDue: // a topic has got a message after the look at it
+		case isAnyDue: // a topic has got a message after its visit
 			continue
 		default:
 			return nil

@@ -18,8 +18,8 @@ import (
 //     they stay below the limit (PS-07, PS-17).
 //  3. Each subscription is found by its name and is a member of one cursor. The members of a group are in the order in
 //     which they subscribed; one of them is selected to get the next message (PS-02, PS-14).
-//  4. A topic with the option Retain keeps that many messages, and those from the lowest position of its holders on.
-//     It lists the holders, and knows a floor of their positions. A cursor with members holds messages if and only if
+//  4. A topic with the option Retain keeps that many messages, and those from the lowest position of its keepers on.
+//     It lists the keepers, and knows a floor of their positions. A cursor with members holds messages if and only if
 //     its policy is Keep. The topic counts its subscriptions with the policy Block (PS-13).
 //  5. A cursor is busy if and only if a handler is running for it, even one that has timed out, or a walk is about to
 //     continue with it (PS-10).
@@ -78,27 +78,27 @@ func (t *topic) check() error {
 }
 
 func (t *topic) checkRetention() error {
-	first, holders, atFloor := t.earliest(), 0, 0
-	h := &t.holders
+	first, keepers, atFloor := t.earliest(), 0, 0
+	h := &t.keepers
 	for id, c := range t.cursors {
 		p := c.progress
-		if c.hasMembers() && p.Holds != (c.policy == Keep) {
+		if c.hasMembers() && p.Keeps != (c.policy == Keep) {
 			return fmt.Errorf("cursor %+v has the policy %d and the progress %+v", id, c.policy, p)
 		}
-		if !p.Holds || t.retain == 0 {
+		if !p.Keeps || t.retain == 0 {
 			continue
 		}
-		if slices.Index(h.cursors, c) != c.holderIndex || p.Next < h.floor {
-			return fmt.Errorf("cursor %+v at %d is not among the holders, whose floor is %d", id, p.Next, h.floor)
+		if slices.Index(h.cursors, c) != c.keeperIndex || p.Next < h.floor {
+			return fmt.Errorf("cursor %+v at %d is not among the keepers, whose floor is %d", id, p.Next, h.floor)
 		}
 		first = min(first, p.Next)
-		holders++
+		keepers++
 		if p.Next == h.floor {
 			atFloor++
 		}
 	}
-	if holders != len(h.cursors) || atFloor != h.atFloor {
-		return fmt.Errorf("%d holders, counted as %d; %d at the floor, counted as %d", holders, len(h.cursors),
+	if keepers != len(h.cursors) || atFloor != h.atFloor {
+		return fmt.Errorf("%d keepers, counted as %d; %d at the floor, counted as %d", keepers, len(h.cursors),
 			atFloor, h.atFloor)
 	}
 	if t.log.Base() != first {
@@ -119,14 +119,15 @@ func (t *topic) checkDue() error {
 		}
 	}
 	r := t.roster
-	if r != nil && !slices.Equal(served, r.cursors) {
+	isGap := func(c *cursor) bool { return c == &r.gap }
+	if r != nil && !slices.Equal(served, slices.DeleteFunc(slices.Clone(r.cursors), isGap)) {
 		return errors.New("its roster is out of date")
 	}
-	for i, c := range served {
-		if r != nil && c.place != i {
-			return fmt.Errorf("cursor %+v has the place %d instead of %d", c.id, c.place, i)
+	for _, c := range served {
+		if r != nil && r.cursors[c.place] != c {
+			return fmt.Errorf("cursor %+v is not at its place %d", c.id, c.place)
 		}
-		isDue := t.isDue && (r == nil || r.next(i) == i)
+		isDue := t.isDue && (r == nil || r.next(c.place) == c.place)
 		if c.unsettled() > 0 && !isDue {
 			return fmt.Errorf("cursor %+v has a message, but is not due", c.id)
 		}

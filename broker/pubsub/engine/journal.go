@@ -56,7 +56,7 @@ type Progress struct {
 	Again   int64
 	Retries int
 
-	Holds bool // whether the topic keeps the messages from Next on, beyond its Retain
+	Keeps bool // whether the topic keeps the messages from Next on, beyond its Retain
 }
 
 // A DeadLetter is a message that failed in every attempt. [Progress] says whether it is

@@ -66,7 +66,7 @@ func withoutReleased(topics []KeptTopic) []KeptTopic {
 		}
 		first := t.Earliest + int64(len(t.Payloads)-t.Options.Retain)
 		for _, c := range t.Cursors {
-			if c.Progress.Holds {
+			if c.Progress.Keeps {
 				first = min(first, c.Progress.Next)
 			}
 		}

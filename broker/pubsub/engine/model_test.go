@@ -191,7 +191,7 @@ func (m *stateMachine) subscribe(t *rapid.T) {
 	same(t, m.model.options.Dispatcher == Lanes, lane != nil)
 	s := topic.subscribe(name, o.Group, o.Policy)
 	s.lane = lane
-	s.cursor.setHolds(o.Policy == Keep, m.calls)
+	s.cursor.setKeeps(o.Policy == Keep, m.calls)
 }
 
 func (m *stateMachine) unsubscribe(t *rapid.T) {

@@ -100,8 +100,8 @@ func (c *naiveCursor) firstKept() int64 {
 	return c.topic.earliest()
 }
 
-// setHolds follows a subscribe. A cursor that begins to hold messages skips those that it has lost, as by a seek.
-func (c *naiveCursor) setHolds(holds bool, calls []*naiveCall) {
+// setKeeps follows a subscribe. A cursor that begins to hold messages skips those that it has lost, as by a seek.
+func (c *naiveCursor) setKeeps(holds bool, calls []*naiveCall) {
 	if from := c.progress.Next; holds && from < c.firstKept() {
 		c.progress = Progress{Next: c.firstKept(), Lost: c.progress.Lost + c.firstKept() - from}
 		c.seeks++

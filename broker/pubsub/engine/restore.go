@@ -29,7 +29,7 @@ func (e *Engine) load() error {
 		for _, c := range k.Cursors {
 			t.restore(c)
 		}
-		t.trim() // the journal removes released messages only with the next message
+		t.trim() // a journal may remove released messages only with the next message
 		e.add(t)
 	}
 	if deferrer, ok := e.journal.(SyncDeferrer); ok {
@@ -96,7 +96,7 @@ func (t *topic) restore(k KeptCursor) {
 	}
 	t.cursors[k.ID] = c
 	if t.retain > 0 {
-		t.holders.update(c, Progress{}, c.progress)
+		t.keepers.update(c, Progress{}, c.progress)
 	}
 }
 

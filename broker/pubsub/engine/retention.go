@@ -6,37 +6,37 @@ import "math"
 // that a cursor with the policy Keep *holds* (PS-13). No result depends on what other cursors hold, so the topic may
 // remove those messages at any time after they are released.
 
-// holders has the cursors of a topic that hold messages, and finds the lowest of their positions. It searches only
-// when no holder is left at the last result. That happens at most once for each message, and each holder gets that
+// keepers has the cursors of a topic that hold messages, and finds the lowest of their positions. It searches only
+// when no keeper is left at the last result. That happens at most once for each message, and each keeper gets that
 // message anyway.
-type holders struct {
+type keepers struct {
 	cursors []*cursor
-	floor   int64 // no holder is before this offset
-	atFloor int   // how many holders are at floor
+	floor   int64 // no keeper is before this offset
+	atFloor int   // how many keepers are at floor
 }
 
 // update follows a change of the cursor's progress.
-func (h *holders) update(c *cursor, from, to Progress) {
-	if from.Holds && from.Next == h.floor {
+func (h *keepers) update(c *cursor, from, to Progress) {
+	if from.Keeps && from.Next == h.floor {
 		h.atFloor--
 	}
-	if to.Holds {
+	if to.Keeps {
 		h.count(to.Next)
 	}
 	switch {
-	case to.Holds && !from.Holds:
-		c.holderIndex = len(h.cursors)
+	case to.Keeps && !from.Keeps:
+		c.keeperIndex = len(h.cursors)
 		h.cursors = append(h.cursors, c)
-	case from.Holds && !to.Holds:
+	case from.Keeps && !to.Keeps:
 		last := len(h.cursors) - 1
-		h.cursors[c.holderIndex] = h.cursors[last]
-		h.cursors[last].holderIndex = c.holderIndex
+		h.cursors[c.keeperIndex] = h.cursors[last]
+		h.cursors[last].keeperIndex = c.keeperIndex
 		h.cursors[last] = nil
 		h.cursors = h.cursors[:last]
 	}
 }
 
-func (h *holders) count(position int64) {
+func (h *keepers) count(position int64) {
 	if position < h.floor {
 		h.floor, h.atFloor = position, 0
 	}
@@ -45,8 +45,8 @@ func (h *holders) count(position int64) {
 	}
 }
 
-// limit returns the offset, or the lowest position of a holder if that is lower.
-func (h *holders) limit(offset int64) int64 {
+// limit returns the offset, or the lowest position of a keeper if that is lower.
+func (h *keepers) limit(offset int64) int64 {
 	if offset > h.floor && h.atFloor == 0 {
 		h.floor = math.MaxInt64
 		for _, c := range h.cursors {
@@ -61,15 +61,15 @@ func (t *topic) setProgress(c *cursor, p Progress) {
 	from := c.progress
 	c.progress = p
 	if t.retain > 0 {
-		t.holders.update(c, from, p)
+		t.keepers.update(c, from, p)
 		t.trim()
 	}
 }
 
-// leaveFloor is the rest of setProgress for a cursor that has moved forward from the floor of the holders.
+// leaveFloor is the rest of setProgress for a cursor that has moved forward from the floor of the keepers.
 func (t *topic) leaveFloor(c *cursor) {
-	if t.retain > 0 && c.progress.Holds {
-		t.holders.atFloor--
+	if t.retain > 0 && c.progress.Keeps {
+		t.keepers.atFloor--
 		t.trim()
 	}
 }
@@ -87,7 +87,7 @@ func (t *topic) trim() {
 
 // firstNeeded returns the offset of the first message that the topic needs when its log has this end.
 func (t *topic) firstNeeded(end int64) int64 {
-	return max(t.log.Base(), t.holders.limit(t.firstRetained(end)))
+	return max(t.log.Base(), t.keepers.limit(t.firstRetained(end)))
 }
 
 // firstRetained returns the offset of the first of the last messages when the log has this end.
@@ -105,7 +105,7 @@ func (t *topic) full() bool { return t.retain > 0 && t.log.Len()+t.pending.Len()
 
 // firstKept returns the offset of the first message of the log that the cursor can get.
 func (c *cursor) firstKept() int64 {
-	if c.progress.Holds {
+	if c.progress.Keeps {
 		return c.topic.log.Base()
 	}
 	return c.topic.firstRetained(c.topic.log.Next())
@@ -114,27 +114,27 @@ func (c *cursor) firstKept() int64 {
 // lowestSeek returns the lowest offset that a seek of the cursor accepts.
 func (c *cursor) lowestSeek() int64 {
 	t := c.topic
-	if c.progress.Holds {
+	if c.progress.Keeps {
 		return max(t.log.Base(), min(t.earliest(), c.progress.Next))
 	}
 	return t.earliest()
 }
 
-// setHolds makes the cursor hold messages, or release them. A cursor that begins to hold them first skips those that
+// setKeeps makes the cursor hold messages, or release them. A cursor that begins to hold them first skips those that
 // are not for every cursor. They may be gone, and the journal may have dropped them.
-func (t *topic) setHolds(c *cursor, holds bool) error {
-	if c.progress.Holds == holds {
+func (t *topic) setKeeps(c *cursor, keeps bool) error {
+	if c.progress.Keeps == keeps {
 		return nil
 	}
 	ch := change{progress: c.progress}
-	skips := holds && c.progress.Next < t.earliest()
+	skips := keeps && c.progress.Next < t.earliest()
 	lost := 0
 	if skips {
 		lost = c.countBefore(t.earliest())
 		ch = c.changeToMove(t.earliest())
 		ch.progress.Lost += int64(lost)
 	}
-	ch.progress.Holds = holds
+	ch.progress.Keeps = keeps
 	if err := t.save(c, ch); err != nil {
 		return err
 	}

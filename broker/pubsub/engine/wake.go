@@ -80,6 +80,10 @@ func (t *topic) backOff(c *cursor) {
 		return
 	}
 	c.backoff = min(max(2*c.backoff, shortestBackoff), longestBackoff)
+	if c.skipsBackoff() {
+		t.wake(c)
+		return
+	}
 	c.retryAt = time.Now().Add(c.backoff)
 	var timer *time.Timer
 	timer = time.AfterFunc(c.backoff, func() {
@@ -90,6 +94,7 @@ func (t *topic) backOff(c *cursor) {
 		}
 	})
 	c.retryTimer = timer
+	t.engine.backingOff.Store(c, nil)
 }
 
 // resume ends the back-off of a cursor and wakes it.
@@ -102,5 +107,21 @@ func (t *topic) stopBackoff(c *cursor) {
 	if c.retryTimer != nil {
 		c.retryTimer.Stop()
 		c.retryTimer = nil
+		t.engine.backingOff.Delete(c)
+	}
+}
+
+// endBackoffs resumes all cursors that have members (PS-11).
+func (e *Engine) endBackoffs() {
+	var cursors []*cursor // first, because a cursor that fails again must not come twice
+	for c := range e.backingOff.Range {
+		cursors = append(cursors, c.(*cursor))
+	}
+	for _, c := range cursors {
+		c.topic.mu.Lock()
+		if c.hasMembers() {
+			c.topic.resume(c)
+		}
+		c.topic.mu.Unlock()
 	}
 }

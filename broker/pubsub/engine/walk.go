@@ -6,14 +6,16 @@ import "github.com/eventbroker/eventbroker/broker"
 // messages one at a time. Only one goroutine may use it, but any may settle its
 // deliveries.
 type Walk struct {
-	engine *Engine
-	finish *finish  // nil unless the walk is a part of closing
-	topics []*topic // those that existed when the walk began
+	engine    *Engine
+	finish    *finish  // nil unless the walk is a part of closing
+	isForOwed bool     // whether that walk offers only owed messages
+	topics    []*topic // those that existed when the walk began
 
 	nextTopic int     // the place in topics from which the walk looks for a due topic
 	topic     *topic  // the current one; nil between topics
-	roster    *roster // of the current topic, as it was when the walk arrived; nil before that
+	roster    *roster // of the current topic; nil before the walk has arrived
 	place     int     // of the current cursor in roster
+	end       int     // the length of roster when the walk arrived
 
 	last  *Delivery // of the current cursor, or nil
 	ended bool      // guarded by the lock of the last delivery's topic
@@ -63,13 +65,14 @@ func (w *Walk) offer(room int) (*Delivery, error) {
 	}
 	defer t.unlockAndLog()
 	if w.roster == nil {
-		w.roster, w.place = t.currentRoster(), 0
+		w.roster = t.currentRoster()
+		w.place, w.end = 0, len(w.roster.cursors)
 	}
 	for {
 		if w.last == nil {
 			w.place = t.nextUnsettled(w.roster, w.place)
 		}
-		if w.place >= len(w.roster.cursors) {
+		if w.place >= w.end {
 			return nil, nil
 		}
 		d, err := w.offerFrom(t, w.roster.cursors[w.place], room)
@@ -93,7 +96,7 @@ func (w *Walk) offerFrom(t *topic, c *cursor, room int) (*Delivery, error) {
 	if isTurnOver || isUsedByOther {
 		return nil, nil
 	}
-	if w.finish != nil && !w.finish.admits(c) {
+	if w.finish != nil && !w.admits(c) {
 		c.busy = false
 		return nil, nil
 	}
@@ -101,9 +104,6 @@ func (w *Walk) offerFrom(t *topic, c *cursor, room int) (*Delivery, error) {
 	if d == nil {
 		c.busy = mine && isRoomError(err) // the walk keeps the cursor until there is room
 		return nil, err
-	}
-	if w.finish != nil {
-		c.countOffer(d)
 	}
 	d.walk = w
 	w.last = d
@@ -113,7 +113,7 @@ func (w *Walk) offerFrom(t *topic, c *cursor, room int) (*Delivery, error) {
 // moveOn reuses the confirmed delivery for the walk's next message in the current topic. If that message is not ready,
 // it changes nothing and returns false.
 func (w *Walk) moveOn(room int) bool {
-	cursors := w.roster.cursors
+	cursors := w.roster.cursors[:w.end]
 	for place := w.place; place < len(cursors); place = w.roster.next(place + 1) {
 		c := cursors[place]
 		isUsedByOther := place > w.place && c.busy

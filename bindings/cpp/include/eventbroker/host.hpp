@@ -88,9 +88,8 @@ class Host : public std::enable_shared_from_this<Host> {
         return detail::drain(walk, handlers_, [this] { release_ended(); });
     }
 
-    /// Lets the handlers get the messages that wait, and closes the broker (PS-22). Inside a handler, close() does not
-    /// wait. Elsewhere it waits for the running handlers and the threads, except for those that have exceeded
-    /// handler_timeout.
+    /// Lets the handlers get the messages that wait, and closes the broker (PS-22). Outside of handlers, it then
+    /// waits for the running handlers and the threads, except for those that have exceeded handler_timeout.
     ///
     /// It sets the owner's handle to 0 between these steps, unless an earlier call has done so. That call may have come
     /// from a handler that has destroyed the owner. Only the first call throws the error of the broker's file.
@@ -124,14 +123,13 @@ class Host : public std::enable_shared_from_this<Host> {
         if (threads_.is_forked()) {
             return;
         }
-        const bool may_wait = handlers_entered == 0;
         for (;;) {
             std::uint64_t given = 0;
-            const std::int64_t status = eb_pubsub_finish(broker_, may_wait ? EB_PUBSUB_MAX_TIMEOUT : 0, &given);
+            const std::int64_t status = eb_pubsub_finish(broker_, EB_PUBSUB_MAX_TIMEOUT, &given);
             if (status == 1) {
                 Walk walk(given);
                 drain(walk);
-            } else if (status != EB_TIMED_OUT || !may_wait) {
+            } else if (status != EB_TIMED_OUT) {
                 return;
             }
         }

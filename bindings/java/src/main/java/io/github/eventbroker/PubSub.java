@@ -24,8 +24,8 @@ import java.util.concurrent.locks.ReentrantLock;
  * }
  * }
  *
- * A subscription never has two calls at the same time. Handlers may call all methods, even {@link #close}, and no
- * method waits inside a handler. A broker with a file throws {@link StorageException} if it cannot save a change. The
+ * A subscription never has two calls at the same time. Handlers may call all methods, even {@link #close}, and none
+ * waits for its own broker's handlers. A broker with a file throws {@link StorageException} if it cannot save a change. The
  * {@linkplain io.github.eventbroker package} describes other errors, limits and threads.
  */
 public final class PubSub implements AutoCloseable {
@@ -112,7 +112,7 @@ public final class PubSub implements AutoCloseable {
         borrowed = false;
         Call.Body<?> open = c -> c.pubsubNew(options.write(c), c.output());
         handle = Wait.offCarrier(() -> Handle.openWithLog(open, PubSub::beginClose));
-        subscriptions = new Subscriptions(handle, options.dispatcher == Dispatcher.LANES);
+        subscriptions = new Subscriptions(handle, options.dispatcher);
         try {
             subscriptions.startLog();
             subscriptions.releaseEnded(); // makes the library collect cookies
@@ -127,7 +127,7 @@ public final class PubSub implements AutoCloseable {
         blockTimeout = -1; // the owner's
         borrowed = true;
         handle = Handle.borrow(number);
-        subscriptions = new Subscriptions(handle, false);
+        subscriptions = new Subscriptions(handle, Dispatcher.SYNCHRONOUS);
     }
 
     /**
@@ -194,7 +194,7 @@ public final class PubSub implements AutoCloseable {
     public long publish(String topic, String payload) {
         try {
             ExecutorService holder = Subscriptions.holder();
-            return holder == null ? tryPublish(topic, payload) : Wait.on(holder, () -> tryPublish(topic, payload));
+            return Wait.on(holder, () -> tryPublish(topic, payload));
         } catch (TimedOutException _) {
             try {
                 return publishInTurn(topic, payload);
@@ -298,15 +298,14 @@ public final class PubSub implements AutoCloseable {
      * Delivers the messages that wait, and closes the broker. With a file, the messages stay there instead.
      *
      * <p>All methods work until the handlers have got the messages that were published before, and those that they
-     * publish. Retries and the messages of other threads get as much time again, but at least a second. With {@link
-     * Dispatcher#SYNCHRONOUS}, the handlers run on this thread, and get the same message at most three times; an {@link
-     * Error} of a handler ends that, and is thrown when the broker is closed. A warning counts the messages that are
-     * left.
+     * publish, each up to three times. Further retries and the messages of other threads get as much time again, but at
+     * least a second. With {@link Dispatcher#SYNCHRONOUS}, the handlers run on this thread; an {@link Error} of a
+     * handler ends that, and is thrown when the broker is closed. A warning counts the messages that are left.
      *
      * <p>Then no other handler begins. The call waits for the running handlers, unless they have exceeded their
      * timeout, and up to 10 seconds until their failures are logged. An interrupt closes the broker at once, and
-     * remains set. Inside a handler, the call does not wait; it then delivers only with {@link Dispatcher#SYNCHRONOUS},
-     * and only if this broker has no running handler. Closing twice is allowed. If the garbage collector closes a
+     * remains set. Inside a handler, the call skips these waits, and in the broker's own handler it delivers nothing.
+     * Closing twice is allowed. If the garbage collector closes a
      * forgotten broker, it delivers nothing. During the shutdown of the JVM, it waits for other threads at most 10
      * seconds.
      *

@@ -58,6 +58,7 @@ final class Subscriptions {
 
     // Whether the thread is in a handler. The library cannot tell that for a virtual thread.
     private static final ThreadLocal<Boolean> INSIDE_HANDLER = ThreadLocal.withInitial(() -> false);
+    private static final ThreadLocal<Subscriptions> OWNER = new ThreadLocal<>(); // of a thread of a broker
 
     // The library takes the carrier of a virtual thread for the holder of its delivery.
     private static final ThreadLocal<Slot> VIRTUAL_DRAIN = new ThreadLocal<>();
@@ -65,6 +66,7 @@ final class Subscriptions {
 
     private final Handle broker;
     private final boolean lanes;
+    private final boolean hasThreads;
     private final Set<Slot> slots = ConcurrentHashMap.newKeySet();
     private final AtomicInteger missingThreads = new AtomicInteger(); // threads of the pool that could not be started
     private final AtomicInteger settling = new AtomicInteger(); // threads of the broker that settle a failed attempt
@@ -78,9 +80,10 @@ final class Subscriptions {
     private final AtomicLong lastCookie = new AtomicLong();
     private final Lock releasing = new ReentrantLock(); // held from taking an ended cookie until its end is marked
 
-    Subscriptions(Handle broker, boolean lanes) {
+    Subscriptions(Handle broker, PubSub.Dispatcher dispatcher) {
         this.broker = broker;
-        this.lanes = lanes;
+        lanes = dispatcher == PubSub.Dispatcher.LANES;
+        hasThreads = dispatcher != PubSub.Dispatcher.SYNCHRONOUS;
     }
 
     static boolean isInsideHandler() {
@@ -185,7 +188,7 @@ final class Subscriptions {
      * delivery. A virtual thread shares and changes its carrier, so a helper takes its deliveries and publishes for it.
      */
     void finish(Closing.ShutdownLimit limit) {
-        boolean mayWait = !isInsideHandler();
+        boolean mayWait = !isInsideHandler() || (hasThreads && OWNER.get() != this); // a logger has no delivery
         Call.Body<Long> begin = c -> c.pubsubFinish(mayWait ? Wait.SLICE : 0, c.output()) == 1
                 ? c.read().int64()
                 : 0;
@@ -308,6 +311,7 @@ final class Subscriptions {
 
     /** Calls handlers until the broker is closed, the lane has ended, or the pool has a thread too many. */
     private void work(long worker) {
+        OWNER.set(this);
         var slot = new Slot();
         while (true) {
             try {
