@@ -269,7 +269,9 @@ func (l *historyLedger) found(now sample) {
 	exempt := now.Removed - dropped - now.Records // in windows (EX-49)
 	least := l.bytes(now.Oldest, now.Before) - exempt*l.largest(now.Oldest, now.After)
 	most := l.bytes(now.Oldest, now.After)
-	if exempt < 0 || exempt > now.Left || now.Bytes < least || now.Bytes > most {
+	// A history without limits does not count its surplus either (EX-62).
+	leavesOutTooMany := exempt > now.Left && limits != (event.Retention{})
+	if exempt < 0 || leavesOutTooMany || now.Bytes < least || now.Bytes > most {
 		l.complain("the history has a gap, or does not count %d to %d bytes: %+v", least, most, now)
 	}
 	l.boundSegments(l.lastSample, now)
