@@ -270,8 +270,11 @@ def test_a_handler_that_requires_two_arguments_gets_the_topic(broker: PubSub) ->
 
     vars(function)["__signature__"] = inspect.signature(function)  # as some decorators do
 
-    def needs_session(session: str, message: Message) -> bool:
+    def needs_session(session: object, message: Message) -> bool:
         return note(session, message)
+
+    def annotated(channel: str, message: Message) -> Iterator[None]:  # only for type checkers
+        return note(channel, message)  # type: ignore[return-value]
 
     def decorate(inner: Any, *supplied: object) -> Any:
         return functools.wraps(inner)(lambda *given, **named: inner(*supplied, *given, **named))
@@ -293,6 +296,7 @@ def test_a_handler_that_requires_two_arguments_gets_the_topic(broker: PubSub) ->
         (functools.wraps(function)(lambda m: function("supplied", m)), ("supplied", message)),
         (decorate(function), ("t", message)),
         (decorate(decorate(coroutine)), ("t", message)),
+        (decorate(annotated), ("t", message)),
         (View().show, ("t", message)),
         (decorate(note), (message,)),
     ]

@@ -225,3 +225,51 @@ def test_an_async_handler_of_serve_finishes_its_own_pubsub(dispatcher: Any) -> N
         events.serve("jobs", "g", handle)
         events.send("jobs", "job")
         eventually(lambda: len(got.messages) == 2)
+
+
+@pytest.mark.parametrize("outer", ["synchronous", "lanes"])
+@pytest.mark.parametrize("is_async", [False, True])
+@each_dispatcher
+def test_a_handler_finishes_another_pubsub(dispatcher: Any, is_async: bool, outer: Any) -> None:
+    got = Collector()
+
+    async def note(message: Message) -> bool:
+        await asyncio.sleep(0.01)
+        return bool(got(message))
+
+    async def handle(_: Message) -> bool:
+        async with PubSub(dispatcher=dispatcher) as inner:
+            inner.create_topic("t")
+            inner.subscribe("t", "a", note)
+            inner.publish("t", "x")
+            inner.publish("t", "y")
+        return True
+
+    with PubSub(dispatcher=outer) as broker:
+        broker.create_topic("t")
+        broker.subscribe("t", "a", handle if is_async else lambda m: asyncio.run(handle(m)))
+        broker.publish("t", "x")
+    assert got.payloads == ["x", "y"]
+
+
+def test_async_handlers_may_close_each_other() -> None:
+    async def main() -> None:
+        brokers = [PubSub(dispatcher="lanes") for _ in range(2)]
+        began, ended = asyncio.Barrier(2), asyncio.Queue[None]()
+        for broker, other in zip(brokers, brokers[::-1], strict=True):
+
+            async def close(_: Message, other: PubSub = other) -> bool:
+                await began.wait()
+                await other.aclose()
+                ended.put_nowait(None)
+                return True
+
+            broker.create_topic("t")
+            broker.subscribe("t", "a", close)
+            broker.publish("t", "x")
+        for _ in brokers:
+            await ended.get()
+        for broker in brokers:
+            await broker.aclose()
+
+    asyncio.run(asyncio.wait_for(main(), HANG))

@@ -93,6 +93,22 @@ def test_each_way_frees_the_handler(dispatcher: Any, has_file: bool, path: Path)
     assert listener() is None
 
 
+@pytest.mark.parametrize("dispatcher", DISPATCHERS)
+def test_an_async_handler_that_has_raised_is_freed(dispatcher: Any) -> None:
+    class Failing:
+        async def __call__(self, _: Message) -> bool:
+            raise KeyError
+
+    handler = Failing()
+    reference = weakref.ref(handler)
+    with PubSub(dispatcher=dispatcher, max_attempts=1) as broker:
+        broker.create_topic("t")
+        broker.subscribe("t", "a", handler)
+        del handler
+        broker.publish("t", "x")
+    eventually(lambda: reference() is None)
+
+
 @pytest.mark.slow
 @pytest.mark.skipif(sys.platform != "linux", reason="reads /proc")
 @pytest.mark.parametrize("dispatcher", DISPATCHERS)

@@ -322,10 +322,10 @@ def test_a_handler_that_closes_the_broker(broker: PubSub) -> None:
     assert broker_threads() == []
 
 
-def test_a_handler_that_closes_another_broker_does_not_wait(broker: PubSub) -> None:
+def test_a_handler_that_closes_a_file_does_not_wait(broker: PubSub, path: Path) -> None:
     slow = Slow()
     closed = threading.Event()
-    with PubSub(dispatcher="pool") as other:
+    with PubSub(dispatcher="pool", path=path) as other:
         other.create_topic("t")
         other.subscribe("t", "slow", slow)
         other.publish("t", "x")

@@ -188,18 +188,21 @@ def test_a_stopped_loop_gets_its_messages_when_it_resumes() -> None:
         runner.run(broker.asubscribe("t", "a", loops.handle))
         broker.publish("t", "x")
         assert broker._handlers is not None
-        eventually(lambda: broker._handlers and broker._handlers.loops.waiting)
+        eventually(lambda: broker._handlers and broker._handlers.loops.calls)
         runner.run(broker.aclose())
         assert loops.seen == [runner.get_loop()]
 
 
 @pytest.mark.parametrize("is_closed", [False, True])
-def test_a_handler_that_its_loop_has_left_has_failed(is_closed: bool) -> None:
-    began = asyncio.Event()
+def test_a_handler_that_its_loop_has_left_costs_no_attempt(
+    is_closed: bool, events: EventBroker
+) -> None:
+    began: asyncio.Queue[None] = asyncio.Queue()
+    attempts: list[int] = []
 
-    async def handle(message: Message) -> bool:
-        if message.attempt == 1:
-            began.set()
+    async def handle(message: Any) -> bool:
+        if threading.current_thread() is threading.main_thread():
+            began.put_nowait(None)
             await asyncio.Event().wait()
         attempts.append(message.attempt)
         return True
@@ -207,14 +210,146 @@ def test_a_handler_that_its_loop_has_left_has_failed(is_closed: bool) -> None:
     async def main() -> None:
         broker.subscribe("t", "a", handle)
         broker.publish("t", "x")
-        await began.wait()
+        events.serve("t", "g", handle)
+        events.send("t", "x")
+        await began.get()
+        await began.get()
 
-    attempts: list[int] = []
     with asyncio.Runner() as runner, PubSub(dispatcher="lanes") as broker:
         broker.create_topic("t")
         (asyncio.run if is_closed else runner.run)(main())
         broker.wait_idle(HANG)
-    assert attempts == [2]
+        events.wait_idle("t", "g", HANG)
+    assert attempts == [1, 1]
+
+
+@each_dispatcher
+def test_an_exception_cancels_the_handlers_in_the_loop(dispatcher: Any) -> None:
+    async def main() -> None:
+        began = asyncio.Event()
+
+        async def handle(_: Message) -> bool:
+            began.set()
+            return await asyncio.Event().wait()
+
+        async with PubSub(dispatcher=dispatcher) as broker:
+            broker.create_topic("t")
+            broker.subscribe("t", "a", handle)
+            broker.publish("t", "x")
+            drains.append(asyncio.create_task(broker.adrain()))
+            await began.wait()
+            raise KeyError
+
+    drains: list[object] = []
+    with pytest.raises(KeyError):
+        run(main())
+
+
+@pytest.mark.parametrize("is_service", [False, True])
+def test_a_task_of_a_handler_closes_after_the_work(is_service: bool, events: EventBroker) -> None:
+    async def main() -> None:
+        got: list[object] = []
+        closings: asyncio.Queue[asyncio.Task[None]] = asyncio.Queue()
+
+        async def handle(message: object) -> Any:
+            got.append(message)
+            if len(got) == 1:
+                closings.put_nowait(asyncio.create_task(closed.aclose()))
+            else:
+                await asyncio.sleep(0.01)
+            return None if is_service else True
+
+        closed: Any
+        if is_service:
+            events.create("u", 2, groups=["g"])
+            events.send_many("u", ["x"] * 4)
+            closed = events.serve("u", "g", handle)
+        else:
+            closed = PubSub(dispatcher="lanes")
+            closed.create_topic("t")
+            closed.subscribe("t", "a", handle)
+            for _ in range(4):
+                closed.publish("t", "x")
+        await (await closings.get())
+        assert len(got) == 4
+
+    run(main())
+
+
+@each_dispatcher
+def test_a_handler_without_a_loop_takes_that_of_the_publisher(dispatcher: Any) -> None:
+    """A loop that comes later does not move it."""
+    brokers = [PubSub(dispatcher=dispatcher) for _ in range(2)]
+    adopted, moved = Loops(), Loops()
+    for broker, loops in zip(brokers, (adopted, moved), strict=True):
+        broker.create_topic("t")
+        broker.subscribe("t", "a", loops.handle)
+    brokers[1].publish("t", "x")
+    brokers[1].drain()
+    brokers[1].wait_idle(HANG)
+
+    async def main() -> None:
+        for broker in brokers:
+            broker.publish("t", "x")
+            await asyncio.to_thread(broker.close)
+        assert adopted.seen == [asyncio.get_running_loop()]
+
+    run(main())
+    assert moved.seen == [moved.seen[0]] * 2
+
+
+@pytest.mark.parametrize("is_used", [False, True])
+def test_the_messages_of_a_file_wait_for_the_loop(is_used: bool, path: Path) -> None:
+    with PubSub(path=path) as broker:
+        broker.create_topic("t")
+        broker.subscribe("t", "a", bool)
+        broker.publish("t", "x")
+    loops = Loops()
+    called = threading.Event()
+
+    def handle(message: Message) -> Coroutine[Any, Any, bool]:
+        called.set()
+        return loops.handle(message)
+
+    async def main() -> None:
+        async with broker:
+            await broker.await_idle(HANG)
+        assert loops.seen == [asyncio.get_running_loop()]
+
+    broker = PubSub(dispatcher="lanes", path=path)
+    broker.subscribe("t", "a", handle)
+    assert called.wait(HANG)
+    if is_used:
+        run(main())
+    else:
+        broker.close()
+        assert loops.seen == []
+
+
+def test_a_wait_for_another_broker_leaves_a_stopped_loop_alone() -> None:
+    broker = PubSub(dispatcher="lanes")
+    broker.create_topic("t")
+    with asyncio.Runner() as runner, PubSub() as other:
+        runner.run(broker.asubscribe("t", "a", Loops().handle))
+        assert broker._handlers is not None
+        loops = broker._handlers.loops
+        other.create_topic("t")
+        other.subscribe("t", "a", lambda _: loops.find(loops.needed[0]) is runner.get_loop())
+        other.publish("t", "x")
+        runner.run(other.asubscribe("t", "b", Loops().handle))
+        other.unsubscribe("t", "b")
+        assert other.drain() == 1
+        runner.run(broker.aclose())
+
+
+def test_a_send_waits_for_room_beside_a_stopped_loop(events: EventBroker) -> None:
+    async def serve() -> None:
+        events.serve("t", "g", Loops().handle)
+
+    with asyncio.Runner() as runner:
+        runner.run(serve())
+        for _ in range(9):
+            events.send("t", "x", timeout=HANG)
 
 
 def test_a_task_that_outlives_its_handler_may_wait() -> None:
@@ -264,11 +399,11 @@ BLOCKING: list[tuple[Callable[[EventBroker, Any], object], str]] = [
     (lambda _, service: service.wait_idle(None), "await_idle"),
     (lambda _, service: eventbroker.run(service), "arun"),
     (lambda events, _: events.close(), "aclose"),
+    (lambda events, _: events.wait_idle("t", "g", None), "await_idle"),
+    (lambda events, _: [events.send("t", "y", timeout=None) for _ in range(9)], "asend"),
 ]
 ONLY_IF_KNOWN: list[tuple[Callable[[EventBroker, Any], object], str]] = [
     (lambda _, service: service.stop(), "astop"),
-    (lambda events, _: events.wait_idle("t", "g"), "await_idle"),
-    (lambda events, _: [events.send("t", "y", timeout=None) for _ in range(9)], "asend"),
     (
         lambda events, _: [events.send_many("t", ["y"], timeout=None) for _ in range(9)],
         "asend",
@@ -287,6 +422,18 @@ def test_a_blocking_call_of_serve_raises(events: EventBroker, call: Any, form: s
                 call(events, service)
             assert service.running
         assert asyncio.get_running_loop() in loops.seen
+
+    run(main())
+
+
+def test_a_blocking_loop_raises(events: EventBroker) -> None:
+    async def main() -> None:
+        async with events.serve("t", "g", Loops().handle):
+            with (
+                events.consume("t", "h") as records,
+                pytest.raises(RuntimeError, match="async for"),
+            ):
+                iter(records)
 
     run(main())
 

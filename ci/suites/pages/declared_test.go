@@ -67,7 +67,7 @@ func pythonCalls(t *testing.T) []string {
 	for owner, classes := range map[string][]string{
 		"EventBroker":   {`\w*EventBroker`, "Broker", "Owner"},
 		"MessageBroker": {"MessageBroker", "Broker", "Owner"},
-		"PubSub":        {"PubSub", "Broker"},
+		"PubSub":        {"PubSub", "Lifetime", "Broker"},
 		"Service":       {"Service", "AsyncService", "TaskService", "BaseService"},
 		"Records":       {"Records"},
 		"HeldRecord":    {"HeldRecord"},

@@ -525,9 +525,9 @@ bindings/python/src/eventbroker/_pubsub/pubsub.py:
   - {what: subscribe drops filter, at: 'None if «filter is None»', to: 'True'}
   - {what: subscribe hides filter from the library, at: 'filtered=«filter is not None»', to: 'False'}
   - {what: subscribe has policy drop by default, after: 'def subscribe( self,', at: 'Policy = «"keep"»', to: '"drop"'}
-  - {what: subscriber drops group, at: 'group=«group»', to: None, test: tests/test_options.py::test_subscriber}
-  - {what: subscriber drops filter, at: 'filter=«filter»', to: None, test: tests/test_options.py::test_subscriber}
-  - {what: subscriber drops policy, at: 'policy=«policy»', to: '"drop"', test: tests/test_options.py::test_subscriber}
+  - {what: subscriber drops group, after: 'def subscribe(handler: H)', at: 'group=«group»', to: None, test: tests/test_options.py::test_subscriber}
+  - {what: subscriber drops filter, after: 'def subscribe(handler: H)', at: 'filter=«filter»', to: None, test: tests/test_options.py::test_subscriber}
+  - {what: subscriber drops policy, after: 'def subscribe(handler: H)', at: 'policy=«policy»', to: '"drop"', test: tests/test_options.py::test_subscriber}
   - {what: subscriber has policy drop by default, after: 'def subscriber[H: Handler[Any]](', at: 'Policy = «"keep"»', to: '"drop"', test: tests/test_options.py::test_subscriber}
   - {what: pubsub publish cuts payload, at: 'return handle, t, len(t), data, «len(data)»', to: 'len(data.partition(b"\0")[0])'}
   - {what: pubsub publish waits too short, at: 'arguments, «self._block_timeout»,', to: «» / 1000}

@@ -31,7 +31,7 @@ def _close_all() -> None:
     for worker in workers.values():
         abi.event_service_stop(worker.service)
     for broker in brokers:
-        pubsub_thread.close_now(broker)
+        pubsub_thread.abandon(broker)
     for broker in brokers:
         abi.pubsub_close(broker, int(1000 * left()))
     for stop in {worker.stop for worker in workers.values()}:

@@ -29,9 +29,10 @@ if TYPE_CHECKING:
 type Admit = Callable[[asyncio.Task[Any]], bool]
 type Follow = Callable[[], Awaitable[Any] | None]
 
-calling: ContextVar[ref[_Call] | None] = ContextVar("calling", default=None)
-"""The call of run for which the caller works. The tasks that a handler starts inherit it."""
+calling: ContextVar[_Turn | None] = ContextVar("calling", default=None)
+"""The call of a handler for which the caller works. The tasks that a handler starts inherit it."""
 
+_COLLECTIONS = (list, tuple, set, dict)
 _POLL = 0.1  # s: how soon a waiting thread notices that the program's loop has ended
 
 
@@ -42,14 +43,17 @@ class Place(NamedTuple):
     own: UserLoop | None
     """The loop that has subscribed the handler."""
 
-    @classmethod
-    def of_caller(cls, loops: HandlerLoops) -> Place:
-        """Return the place for a handler that the caller subscribes."""
-        return cls(loops, find_user_loop())
 
-    def choose(self) -> UserLoop | None:
-        """Return the loop for the handler, which is async, or None for the package's loop."""
-        return self.loops.choose(self.own)
+class CutOffError(Exception):
+    """A handler in the program's loop could not finish, and that is no fault of the handler."""
+
+
+class _Turn:
+    """One call of a handler. A _Call can have several."""
+
+    def __init__(self, call: _Call) -> None:
+        self.call = ref(call)  # weak, because the call refers to the task that has this object
+        self.has_ended = False
 
 
 class _LoopThread(Thread):
@@ -117,9 +121,9 @@ def find_user_loop() -> UserLoop | None:
 
 
 def _find_call() -> _Call | None:
-    """Return the unfinished call of run for which the caller works."""
-    call = reference() if (reference := calling.get()) else None
-    return None if call is None or call.has_ended else call
+    """Return the call of run whose handler the caller works for, unless that has returned."""
+    turn = calling.get()
+    return None if turn is None or turn.has_ended else turn.call()
 
 
 def is_inside() -> bool:
@@ -127,7 +131,7 @@ def is_inside() -> bool:
 
     A task that has outlived its handler may wait, unless that would block the package's loop.
     """
-    return calling.get() is not None and (is_loop_thread() or _find_call() is not None)
+    return (turn := calling.get()) is not None and (not turn.has_ended or is_loop_thread())
 
 
 def find_calling_loops() -> HandlerLoops | None:
@@ -161,15 +165,21 @@ def run[T](
     An exception in the waiting thread, such as Ctrl-C, cancels the coroutine. admit gets its
     task just before the first step. If it returns False, the coroutine is cancelled unstarted.
     If the result is None, follow may return further work, which then runs in the same way.
+
+    Raises:
+        CutOffError: the program's loop has ended, or other code has cancelled the task there.
     """
-    loops = None if place is None else place.loops
-    call = _Call(loops, None if place is None else place.choose(), admit, follow)
-    if not call.run(awaitable):  # the program's loop has ended
-        call = _Call(loops, None, admit, follow)
-        call.run(awaitable)
-    result, error = call.tasks[0].result()
-    if error is not None:
-        raise error
+    loops, own = place or (HandlerLoops(), None)
+    call = _Call(awaitable, loops, loops.register(own), admit, follow)
+    if not call.run():  # the program's loop has ended
+        call = _Call(awaitable, loops, None, admit, follow)
+        call.run()
+    result, error = call.tasks.pop().result()
+    try:
+        if error is not None:
+            raise error
+    finally:
+        del error  # it would form a cycle with its traceback, and keep the handler alive
     return result  # type: ignore[no-any-return]
 
 
@@ -182,11 +192,13 @@ class _Call:
 
     def __init__(
         self,
-        loops: HandlerLoops | None,
+        work: Awaitable[Any],
+        loops: HandlerLoops,
         home: UserLoop | None,
         admit: Admit | None,
         follow: Follow | None,
     ) -> None:
+        self._work = work
         self.loops = loops
         self._home = home
         self._admit = admit
@@ -197,28 +209,41 @@ class _Call:
         self._has_begun = False
         self.has_ended = False
 
-    def run(self, work: Awaitable[Any]) -> bool:
+    def run(self) -> bool:
         """Wait until the work has ended. Return False if the loop has ended before it began."""
         try:
-            loop = _get_loop() if self._home is None else self._home.get()
+            loop = _get_loop() if self._home is None else self.loops.find(self._home)
         except BaseException:
-            discard(work)
+            discard(self._work)
             raise
         if loop is None:
             return False
         try:
-            if self.loops is not None and self._home is not None:
-                self.loops.waiting[self] = self._home
-            _call_soon(loop, self._start, work)
+            if self._home is None:
+                self.loops.has_used_package_loop = True
+            else:
+                self.loops.calls[self] = self._home
+            _call_soon(loop, self._start, self._work)
             is_finished = self._wait()
         except BaseException:
-            _call_soon(loop, self._cancel, work)
+            _call_soon(loop, self._cancel)
             self._wait()
             raise
-        if not is_finished and self._has_begun:
-            _call_soon(loop, self._cancel, work)
-            raise RuntimeError("the event loop of the handler has ended before the handler")
-        return is_finished
+        if not is_finished and not self._has_begun:
+            return False
+        if not is_finished:
+            _call_soon(loop, self._cancel)
+            raise CutOffError
+        if self._home and (
+            not self.tasks or (self.tasks[0].cancelled() and self.tasks[0].cancelling())
+        ):
+            raise CutOffError  # asyncio.run cancels all tasks at its end
+        return True
+
+    def cancel(self) -> None:
+        """Cancel the work in the program's loop, from any thread."""
+        if loop := self.loops.find(self._home):
+            _call_soon(loop, self._cancel)
 
     def post(self, work: Callable[[], object]) -> bool:
         """Let the waiting thread do the work. Return False if it waits no longer."""
@@ -234,7 +259,7 @@ class _Call:
             try:
                 work = self._inbox.get(timeout=_POLL if self._home else system.LOCK_SLICE)
             except Empty:
-                if self._home is not None and self._home.get() is None:
+                if self._home and self.loops.find(self._home) is None:
                     is_finished = not self._end()
                 continue
             if work is None:
@@ -245,8 +270,7 @@ class _Call:
         """End the wait, and return False if it had ended before."""
         with self._lock:
             is_first, self.has_ended = not self.has_ended, True
-            if self.loops is not None:
-                self.loops.waiting.pop(self, None)
+            self.loops.calls.pop(self, None)
             self._inbox.put(None)
         return is_first
 
@@ -258,11 +282,11 @@ class _Call:
         self.tasks[:] = [asyncio.create_task(_protect(work, self._admit, self))]
         self.tasks[0].add_done_callback(partial(self._continue_after, work))
 
-    def _cancel(self, work: Awaitable[Any]) -> None:
+    def _cancel(self) -> None:
         self._follow = None
-        if not self.tasks:  # the exception came before _start was scheduled
-            discard(work)
-        elif self.tasks[0].cancel():
+        if not self._has_begun:  # the exception came before _start was scheduled
+            discard(self._work)
+        elif self.tasks and self.tasks[0].cancel():
             return
         self._end()  # the exception may have come after the first get
 
@@ -296,16 +320,29 @@ def discard(awaitable: Awaitable[object]) -> None:
         awaitable.close()
 
 
+def _is_admitted(admit: Admit) -> bool:
+    """Keep the task out of the frame of _protect, where it would form a cycle with an exception."""
+    task = asyncio.current_task()
+    return task is None or admit(task)
+
+
 async def _protect[T](
     awaitable: Awaitable[T], admit: Admit | None, call: _Call
 ) -> tuple[T | None, BaseException | None]:
-    """Return the result and no exception, or an exception that would end the event loop."""
-    if admit and (task := asyncio.current_task()) and not admit(task):
+    """Return the result or the exception. SystemExit would otherwise end the event loop."""
+    if admit and not _is_admitted(admit):
         if asyncio.isfuture(awaitable):  # it has begun elsewhere
             awaitable.cancel()
         raise asyncio.CancelledError
-    calling.set(ref(call))  # weak, because the call refers to this task
+    turn = _Turn(call)
+    calling.set(turn)
+    result = None
     try:
-        return await awaitable, None
-    except (SystemExit, KeyboardInterrupt) as error:
+        result = await awaitable
+    except (Exception, SystemExit, KeyboardInterrupt) as error:
         return None, error
+    finally:
+        # The work in a result, such as a task that the handler has started, is a part of its call.
+        kind = type(result)  # no code of the result may run
+        turn.has_ended = kind not in _COLLECTIONS and not issubclass(kind, asyncio.Future)
+    return result, None

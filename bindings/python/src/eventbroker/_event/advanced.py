@@ -18,12 +18,12 @@ from eventbroker._calls.buffer import (
     read_delayed,
     read_failures,
 )
+from eventbroker._calls.loop_guard import LoopGuard, in_loops
 from eventbroker._calls.wait import call_and_wait, get_slice
 from eventbroker._native import abi
 from eventbroker._native.constants import EVENT_MAX_PAYLOAD, TIMED_OUT
 from eventbroker._native.ffi import check
 from eventbroker._native.structs import EventRules
-from eventbroker._service.service import list_in_loops, refuse_blocking
 from eventbroker._values.argument import (
     Duration,
     Time,
@@ -629,9 +629,12 @@ class AdvancedEventBroker(SpecifiedEventBroker[Payload]):
             ValueError: the topic or the group does not exist, or timeout is out of range.
         """
         names = self._encode(topic, group)
-        if timeout != 0:
-            refuse_blocking(list_in_loops(self._handle), "wait_idle", "await await_idle()")
-        check(call_and_wait(abi.event_wait_idle, names, timeout, TIMED_OUT))
+        wait = call_and_wait
+        if in_loops and timeout != 0:
+            wait = LoopGuard.of_broker(
+                "wait_idle", "await await_idle()", self._handle
+            ).call_and_wait
+        check(wait(abi.event_wait_idle, names, timeout, TIMED_OUT))
 
     async def await_idle(self, topic: str, group: str, timeout: Duration | None = 10.0) -> None:
         """Low-level: do the same as wait_idle for asyncio: other tasks run while this one waits."""

@@ -6,7 +6,7 @@ import sys
 from importlib import import_module
 from typing import TYPE_CHECKING, Any
 
-__all__ = ["asyncio", "current_loop", "inspect", "json", "re"]
+__all__ = ["annotationlib", "asyncio", "current_loop", "inspect", "json", "re"]
 
 
 class _Module:
@@ -22,11 +22,13 @@ class _Module:
 
 
 if TYPE_CHECKING:
+    import annotationlib
     import asyncio
     import inspect
     import json
     import re
 else:
+    annotationlib = _Module("annotationlib")
     asyncio = _Module("asyncio")
     inspect = _Module("inspect")
     json = _Module("json")

@@ -6,8 +6,8 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from eventbroker._calls import coroutines
-from eventbroker._calls.user_loop import blocking, blocking_error
-from eventbroker._calls.wait import slices
+from eventbroker._calls.user_loop import blocking
+from eventbroker._calls.wait import SLICE, slices
 from eventbroker._calls.worker import exiting
 from eventbroker._native import abi
 from eventbroker._native.constants import FORKED, TIMED_OUT
@@ -18,25 +18,32 @@ from .receiver import walk
 if TYPE_CHECKING:
     from .handlers import Handlers
 
-
-def check_may_finish(handlers: Handlers) -> None:
-    """Raise RuntimeError if finish_work would block the event loop of async handlers."""
-    if handlers.loops.need_caller() and not coroutines.is_inside():
-        raise blocking_error("close", "use `async with`, or await aclose()")
+INSTEAD_OF_CLOSE = "use `async with`, or await aclose()"
 
 
-def finish_work(handlers: Handlers) -> None:
-    """Wait for the broker's threads, or call the handlers on this thread."""
-    # The library only knows handlers on their own threads.
-    is_inside = coroutines.is_inside()
-    if exiting.is_set() or coroutines.find_calling_loops() is handlers.loops:
-        return
-    with blocking():
-        for wait in slices(None):
-            limit = 0 if is_inside else wait
-            status, _ = walk(partial(abi.pubsub_finish, handlers.broker, limit), handlers)
-            if status in (0, FORKED) or (status == TIMED_OUT and is_inside):
-                return
-            if status != TIMED_OUT:
-                check(status)
-            check_may_finish(handlers)  # a function may have returned its first coroutine
+def finish_work(handlers: Handlers, caller: Handlers | None) -> None:
+    """Wait for the broker's threads, or call the handlers on this thread.
+
+    caller has the handler that closes, if there is any. The library does not know async handlers
+    and loggers, so this repeats its rule: a handler waits only while no handler of the closing
+    broker is closing, too.
+    """
+    closers = [] if caller is None else caller.closers
+    try:
+        closers.append(None)
+        with blocking(handlers.loops):
+            for wait in slices(None):
+                if exiting.is_set() or (caller is not None and handlers.closers):
+                    return
+                if coroutines.is_loop_thread() and handlers.loops.needs_package_loop():
+                    return
+                begin = partial(abi.pubsub_finish, handlers.broker, min(wait, SLICE))
+                status, _ = walk(begin, handlers)
+                if status in (0, FORKED):
+                    return
+                if status != TIMED_OUT:
+                    check(status)
+                # A function may have returned its first coroutine.
+                handlers.refuse_blocking("close", INSTEAD_OF_CLOSE)
+    finally:
+        del closers[-1:]

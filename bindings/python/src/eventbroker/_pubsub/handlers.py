@@ -7,7 +7,7 @@ import weakref
 from itertools import count
 from typing import TYPE_CHECKING
 
-from eventbroker._calls.user_loop import HandlerLoops
+from eventbroker._calls.user_loop import HandlerLoops, blocking_error
 from eventbroker._native import no_wait
 from eventbroker._native.system import system
 
@@ -34,6 +34,8 @@ class Handlers:
         self.broker = broker
         self.is_in_memory = is_in_memory  # then a confirmation never waits
         self.loops = HandlerLoops()
+        self.closers: list[None] = []  # an item for each of its handlers that is closing a broker
+        self.is_used = threading.Event()  # set by the first call that shows the program's loop
         self.renew_lock()
         of_broker[broker] = self
         self.subscribers: dict[int, Subscriber] = {}  # cookie => subscriber
@@ -75,6 +77,11 @@ class Handlers:
         with self._lock:
             ended = [self._end(cookie) for cookie in tuple(self.subscribers)]
         del ended
+
+    def refuse_blocking(self, call: str, instead: str) -> None:
+        """Raise RuntimeError if a wait for the handlers would block their event loop."""
+        if self.loops.needs_this_thread():
+            raise blocking_error(call, instead)
 
     def _take_ended(self) -> list[Subscriber]:
         ended = []

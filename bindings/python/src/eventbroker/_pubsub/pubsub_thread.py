@@ -27,7 +27,6 @@ from .receiver import Receiver
 
 if TYPE_CHECKING:
     import weakref
-    from collections.abc import Callable
 
     from .handlers import Handlers
 
@@ -188,11 +187,13 @@ def begin_close(broker: int) -> int:
     return int(abi.pubsub_close(broker, 0))
 
 
-def close_now(broker: int) -> None:
+def abandon(broker: int) -> None:
     """Close a broker without waiting, because it is garbage or the interpreter exits."""
     open_pubsubs.discard(broker)
     broker_log.report_unhandled(broker)
     begin_close(broker)
+    if (handlers := of_broker.get(broker)) and not handlers.is_used.is_set():
+        handlers.clear()  # otherwise an async handler would wait for its loop for ever
     broker_log.flush()
 
 
@@ -201,26 +202,27 @@ def is_in_handler() -> bool:
     return coroutines.is_inside() or isinstance(threading.current_thread(), WorkerThread)
 
 
-def is_in_pubsub_handler() -> bool:
-    """Do the same as is_in_handler, but return False in an async handler of serve."""
-    loops = coroutines.find_calling_loops()
-    if loops is not None:
-        return any(loops is handlers.loops for handlers in of_broker.values())
-    return isinstance(threading.current_thread(), WorkerThread)
+def find_caller() -> Handlers | None:
+    """Return the handlers of the PubSub whose thread or async handler runs the caller."""
+    if (loops := coroutines.find_calling_loops()) is not None:
+        return next((one for one in of_broker.values() if one.loops is loops), None)
+    thread = threading.current_thread()
+    return thread._handlers() if isinstance(thread, WorkerThread) else None
 
 
-def close_and_wait(broker: int, may_wait: Callable[[], bool]) -> Exception | None:
-    """Close a broker and, unless in a handler, wait for running handlers and for its threads.
+def wait_until_closed(handlers: Handlers, caller: Handlers | None) -> Exception | None:
+    """Wait for the handlers and the threads of a closed broker, unless they need the caller.
 
     Return the error that the broker's file had at the end.
     """
-    status = begin_close(broker)
-    with blocking():
-        while status == TIMED_OUT and may_wait():
-            status = abi.pubsub_close(broker, SLICE)  # does not wait in other handlers
+    status = begin_close(handlers.broker)
+    may_wait = caller is None and not coroutines.is_inside()
+    with blocking(handlers.loops):
+        while status == TIMED_OUT and may_wait and not handlers.loops.needs_this_thread():
+            status = abi.pubsub_close(handlers.broker, SLICE)  # does not wait in other handlers
     error = None if status in (0, TIMED_OUT) else ffi.error_of(status)
-    if not is_in_handler():
-        _join_threads(broker)
+    if may_wait:
+        _join_threads(handlers.broker)
     return error
 
 

@@ -12,15 +12,18 @@ from eventbroker._calls import coroutines
 from eventbroker._calls.result import warn_about
 from eventbroker._native.constants import PUBSUB_FAILED, PUBSUB_FILTERED, PUBSUB_NOT_CALLED
 from eventbroker._native.greenlets import find_greenlet_package
-from eventbroker._native.lazy import asyncio, inspect
+from eventbroker._native.lazy import annotationlib, asyncio, inspect
 from eventbroker._values.argument import is_async
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable
     from contextvars import Context
+    from inspect import Parameter
+    from threading import Event
 
     from .message import Filter, Message
 
+_POLL = 0.1  # s
 _PAUSES = 10
 _PAUSE = 0.001  # s
 _TOPIC_AND_MESSAGE = 2  # arguments
@@ -37,8 +40,6 @@ class Unconfirmed(NamedTuple):
 
 NOT_CALLED = Unconfirmed(PUBSUB_NOT_CALLED)
 _FILTERED = Unconfirmed(PUBSUB_FILTERED)
-# asyncio.run cancels all tasks at its end. That must not interrupt the thread of the handler.
-_CANCELLED = Unconfirmed(PUBSUB_FAILED, b"the handler was cancelled; its event loop may have ended")
 
 
 class Subscriber(NamedTuple):
@@ -57,10 +58,12 @@ class Subscriber(NamedTuple):
     """Has one item: the ident of the thread that is in call, or 0."""
     handler: object
     place: coroutines.Place
+    may_begin: Event | None
+    """An async handler waits for this event, because its loop is not known before."""
 
     def handle(self, message: Message[Any], ident: int) -> Literal[True] | Unconfirmed:
         """Call the filter and the handler on this thread, which has the ident."""
-        _, _, call, copy_context, ended, thread, _, _ = self
+        _, _, call, copy_context, ended, thread, _, _, _ = self
         context = None if copy_context is None else copy_context()
         try:
             thread[0] = ident
@@ -104,7 +107,11 @@ class Subscriber(NamedTuple):
         return Unconfirmed(PUBSUB_FAILED, f"the handler returned {shown}, not True".encode())
 
     def _await(self, work: Awaitable[object]) -> object:
-        if (loop := self.place.choose()) is not None and loop.is_current():
+        while self.may_begin and not self.may_begin.wait(_POLL):
+            if self.ended:
+                coroutines.discard(work)
+                return NOT_CALLED
+        if (loop := self.place.loops.register(self.place.own)) and loop.is_current():
             coroutines.discard(work)  # this thread cannot wait for its own loop; drain raises
             return NOT_CALLED
         # A lambda often only wraps a coroutine. If it has unsubscribed itself, it expects the rest.
@@ -119,10 +126,12 @@ class Subscriber(NamedTuple):
 
         try:
             return coroutines.run(work, self.place, admit if may_skip else None)
+        except coroutines.CutOffError:
+            pass
         except asyncio.CancelledError:
-            if is_admitted and loop is None:
+            if is_admitted:
                 raise
-        return _CANCELLED if is_admitted else NOT_CALLED
+        return NOT_CALLED
 
 
 def make_subscriber(
@@ -132,6 +141,7 @@ def make_subscriber(
     binary: bool,
     context: Context | None,
     place: coroutines.Place,
+    may_begin: Event | None,
 ) -> Subscriber:
     """Return a subscriber. Each call begins in a copy of the context, unless that is None."""
     ended: list[bool] = []
@@ -139,7 +149,7 @@ def make_subscriber(
     if accepts is not None:
         call = partial(_call_if_accepted, accepts, call, ended)
     copy_context = None if context is None else context.copy
-    return Subscriber(topic, binary, call, copy_context, ended, [0], handler, place)
+    return Subscriber(topic, binary, call, copy_context, ended, [0], handler, place, may_begin)
 
 
 def _call_if_accepted(
@@ -154,16 +164,24 @@ def _takes_topic(handler: Callable[..., object]) -> bool:
     """Return whether the handler has the form (topic, message).
 
     A decorator that only has *args may supply an argument itself. So the function inside must
-    also name its first parameter like the topic.
+    also show that its first parameter is the topic, by its name or its type.
     """
     if (required := _count_required(handler)) > 0:
         return required == _TOPIC_AND_MESSAGE
     try:
-        first, second, *_ = inspect.signature(handler).parameters.values()
+        first, second, *_ = _list_parameters(handler, follow_wrapped=True)
     except Exception:  # it has fewer parameters, or no signature
         return False
     is_required = second.default is second.empty and second.kind <= second.POSITIONAL_OR_KEYWORD
-    return is_required and "topic" in first.name
+    is_topic = "topic" in first.name or first.name in ("t", "_") or first.annotation == "str"
+    return is_required and is_topic
+
+
+def _list_parameters(handler: Callable[..., object], follow_wrapped: bool) -> list[Parameter]:
+    """Read the annotations as text, because they may name what only a type checker imports."""
+    as_text = annotationlib.Format.STRING
+    found = inspect.signature(handler, follow_wrapped=follow_wrapped, annotation_format=as_text)
+    return [*found.parameters.values()]
 
 
 def _count_required(handler: Callable[..., object]) -> int:
@@ -177,7 +195,7 @@ def _count_required(handler: Callable[..., object]) -> int:
     if type(handler) is FunctionType:
         return handler.__code__.co_argcount - len(handler.__defaults__ or ())
     try:
-        parameters = inspect.signature(handler, follow_wrapped=False).parameters.values()
+        parameters = _list_parameters(handler, follow_wrapped=False)
     except Exception:  # some built-in functions have no signature, and a proxy may raise anything
         return 0
     positional = [p for p in parameters if p.kind in (p.POSITIONAL_ONLY, p.POSITIONAL_OR_KEYWORD)]

@@ -16,8 +16,8 @@ from typing import TYPE_CHECKING, Any
 
 from eventbroker._calls import coroutines
 from eventbroker._calls.holder import closing_on_this_thread
+from eventbroker._calls.loop_guard import LoopGuard
 from eventbroker._calls.poller import Poller
-from eventbroker._calls.user_loop import blocking
 from eventbroker._calls.wait import SLICE, slices
 from eventbroker._calls.worker import current_worker, exiting
 from eventbroker._native import abi, log
@@ -27,7 +27,6 @@ from eventbroker._native.ffi import check
 from eventbroker._native.lazy import asyncio, current_loop
 
 from .base_service import get_caller
-from .service import list_in_loops, refuse_blocking
 from .signals import is_in_signal_handler
 from .task_service import list_task_services
 
@@ -40,27 +39,26 @@ _SIGNAL_LIMIT = 5.0  # s; the interrupted code may hold a lock that a handler ne
 _ENDED = (ClosedError, ForkedError, InternalError)  # then no handler can finish a record
 
 
-def check_may_finish(broker: int, *, has_waited: bool = False) -> None:
-    """Raise RuntimeError if finish_work would block the event loop of async handlers."""
-    if not coroutines.is_inside():
-        instead = "use `async with`, or await aclose()"
-        refuse_blocking(list_in_loops(broker), "close", instead, has_waited=has_waited)
+def guard_close(broker: int) -> LoopGuard:
+    """Return the guard for finish_work. It raises if that would block async handlers of serve."""
+    names = ("close", "use `async with`, or await aclose()")
+    return LoopGuard(*names, []) if coroutines.is_inside() else LoopGuard.of_broker(*names, broker)
 
 
-def finish_work(broker: int) -> None:
+def finish_work(broker: int, guard: LoopGuard) -> None:
     """Wait until the services of the broker have closed."""
     is_in_handlers_loop = coroutines.is_inside() and current_loop() is not None
     if exiting.is_set() or coroutines.is_loop_thread() or is_in_handlers_loop:
         return  # any service may need that loop
     limit = monotonic() + _SIGNAL_LIMIT
-    with suppress(*_ENDED), blocking():
+    with suppress(*_ENDED), guard.waiting():
         while True:
             awaited = _leave_stuck(broker, current_loop())
             with _waiter(broker) as waiter:
                 for wait in slices(None):
                     if _is_over(waiter, min(wait, SLICE)):
                         return
-                    check_may_finish(broker, has_waited=True)
+                    guard.check()
                     if monotonic() > limit:  # not earlier, because the search copies all locals
                         if is_in_signal_handler():
                             return

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any, Generic, Self
 from weakref import WeakKeyDictionary, WeakSet, ref
 
 from eventbroker._calls.background_call import BackgroundCall, arun
+from eventbroker._calls.loop_guard import LoopGuard, in_loops
 from eventbroker._calls.reason import make_reason
 from eventbroker._calls.result import describe_error
 from eventbroker._calls.shield import shield_after
@@ -146,6 +147,8 @@ class Records(Generic[Payload]):
     def _check_blocking(self) -> None:
         if self._is_async:
             raise RuntimeError("use `async for` here: `for` would block the event loop")
+        if in_loops and self._timeout != 0:
+            LoopGuard.of_broker("`for`", "use `async with` and `async for`")
 
     def _make_slot(self) -> tuple[_LoopSlot, bool]:
         """Return a slot for a new loop, and whether the end of the `with` settles its record."""

@@ -6,26 +6,25 @@ import time
 from collections.abc import Coroutine, Generator
 from contextlib import AsyncExitStack, suppress
 from ctypes import byref, c_uint64
-from functools import partial
 from math import inf
 from typing import TYPE_CHECKING, Any
 
 from eventbroker._calls import coroutines
+from eventbroker._calls.loop_guard import LoopGuard
 from eventbroker._calls.poller import Poller
 from eventbroker._calls.sleep import sleep_until_ready
-from eventbroker._calls.user_loop import blocking
 from eventbroker._calls.wait import SLICE, repeat
 from eventbroker._native import abi, log
 from eventbroker._native.constants import EVENT_AGAIN, LOG_WARNING
 from eventbroker._native.ffi import check
-from eventbroker._native.lazy import asyncio, current_loop
+from eventbroker._native.lazy import asyncio
 from eventbroker._values.argument import type_error
 
 from . import signals
 from .async_service import AsyncService
 from .base_service import get_caller
 from .records import Batches, Records
-from .service import Service, refuse_blocking
+from .service import Service
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -67,17 +66,16 @@ def run(*services: Service[Any]) -> None:
     """
     _check_services("run", services, (Service,))
     caller = get_caller()
-    if services and coroutines.is_inside():  # it would block the event loop of async handlers
+    is_inside = coroutines.is_inside()  # then it would block the event loop of async handlers
+    if services and is_inside:
         caller = (services[0]._handle, 0)
-    else:
-        refuse_blocking(services, "run", "await arun()")
+    guard = LoopGuard("run", "await arun()", [] if is_inside else services)
     waiter = _Waiter(services)
-    refuse = partial(refuse_blocking, services, "run", "await arun()", has_waited=True)
     try:
         signals.listen(waiter.on_signal)
         waiter.begin(caller)
-        with blocking():
-            repeat(waiter.wait, SLICE, refuse if current_loop() else waiter.sleep)
+        with guard.waiting():
+            repeat(waiter.wait, SLICE, guard.check if guard.is_in_loop else waiter.sleep)
         if linger := signals.get_linger(waiter.on_signal):
             time.sleep(linger)
         waiter.close()
