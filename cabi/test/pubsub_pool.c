@@ -39,7 +39,7 @@ static void time_out(void) {
     CHECK_EQ(eb_pubsub_settle(lost.header.token, EB_PUBSUB_CONFIRMED, NULL, 0),
              0);                                              /* this thread is no longer needed */
     CHECK_EQ(eb_pubsub_offset(broker, S("t"), S("lost")), 0); /* and its result was too late */
-    CHECK_EQ(eb_pubsub_close(broker, 60000), EB_OK);
+    CHECK_EQ(eb_pubsub_close(broker, 0), EB_OK);              /* at once, because no thread takes the message again */
     CHECK_EQ(eb_pubsub_wait(worker, 60000, &other, sizeof other), EB_CLOSED);
     CHECK_EQ(eb_pubsub_wait(worker, -1, &other, sizeof other), EB_CLOSED);
     CHECK_EQ(eb_pubsub_end(worker), EB_OK);

@@ -164,12 +164,10 @@ TEST_P(PubSubEnding, NoHandlerBeginsAfterItsFilterHasClosed) { // PS-22
     EXPECT_EQ(seen.payloads(), Payloads{});
 }
 
-TEST_P(PubSubEnding, AHandlerFinishesAnotherSynchronousBroker) { // PS-22
-    PubSub inner;
-    inner.create_topic("t");
-    begin_chain(inner);
+TEST_P(PubSubEnding, AHandlerFinishesAnotherBroker) { // PS-22
+    PubSub inner = with_topic();
     PubSub broker = with_topic();
-    broker.subscribe("t", "n", [&](const Message &) { return inner.close(), true; });
+    broker.subscribe("t", "n", [&](const Message &) { return begin_chain(inner).close(), true; });
     broker.publish("t", "x");
     broker.close();
     EXPECT_EQ(seen.messages().size(), 100U);

@@ -31,6 +31,9 @@ struct Worker {
     std::weak_ptr<const Subscriber> subscriber; ///< saves a lane the lock of Handlers; empty for the pool
 };
 
+/// The Host that has started this thread, or null.
+EVENTBROKER_VISIBLE inline thread_local const void *host_of_thread = nullptr;
+
 /// A broker with its handlers and threads. The threads share this object, because it may outlive its PubSub: a
 /// handler may destroy the PubSub, or may run longer than handler_timeout.
 class Host : public std::enable_shared_from_this<Host> {
@@ -120,7 +123,7 @@ class Host : public std::enable_shared_from_this<Host> {
 
   private:
     void finish() {
-        if (threads_.is_forked()) {
+        if (threads_.is_forked() || host_of_thread == this) { // the library knows a thread only by its delivery
             return;
         }
         for (;;) {
@@ -193,6 +196,7 @@ class Host : public std::enable_shared_from_this<Host> {
     }
 
     void work(Threads::Thread &thread, std::shared_ptr<Worker> worker, std::unique_ptr<Workspace> workspace) {
+        host_of_thread = this;
         {
             const std::lock_guard subscribed(registration_); // waits until the lane has its handle
         }

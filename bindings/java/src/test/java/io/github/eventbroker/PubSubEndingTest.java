@@ -98,6 +98,27 @@ class PubSubEndingTest {
         assertEquals(100, handled.get());
     }
 
+    @ParameterizedTest
+    @MethodSource("closers")
+    void aHandlerFinishesAnotherBroker(Dispatcher dispatcher, boolean virtual) throws Exception {
+        open(dispatcher);
+        broker.subscribe("t", "s", (_, _) -> {
+            try (var inner = new PubSub(new PubSubOptions().dispatcher(dispatcher))) {
+                inner.createTopic("t");
+                inner.subscribe("t", "slow", (_, _) -> {
+                    Thread.sleep(2 * Wait.SLICE);
+                    return handled.incrementAndGet() > 0;
+                });
+                inner.publish("t", "x");
+                inner.publish("t", "y");
+            }
+            return true;
+        });
+        broker.publish("t", "x");
+        close(virtual);
+        assertEquals(2, handled.get());
+    }
+
     /** The chain outlasts the second that other publishers get, and each sleep may change the handler's carrier. */
     @Test
     void aVirtualThreadFinishesAChainThatBlocks() throws Exception {
