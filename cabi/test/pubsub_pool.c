@@ -37,9 +37,11 @@ static void time_out(void) {
     CHECK_EQ(other.header.start_worker, 1); /* replaces the late thread */
     CHECK(eb_pubsub_settle(other.header.token, EB_PUBSUB_CONFIRMED, NULL, 0) >= 0);
     CHECK_EQ(eb_pubsub_settle(lost.header.token, EB_PUBSUB_CONFIRMED, NULL, 0),
-             0);                                              /* this thread is no longer needed */
-    CHECK_EQ(eb_pubsub_offset(broker, S("t"), S("lost")), 0); /* and its result was too late */
-    CHECK_EQ(eb_pubsub_close(broker, 0), EB_OK);              /* at once, because no thread takes the message again */
+             0);                                                   /* this thread is no longer needed */
+    CHECK_EQ(eb_pubsub_offset(broker, S("t"), S("lost")), 0);      /* and its result was too late */
+    CHECK_EQ(eb_pubsub_unsubscribe(broker, S("t"), S("lost")), 1); /* no thread would take its message */
+    CHECK_EQ(eb_pubsub_unsubscribe(broker, S("t"), S("other")), 1);
+    CHECK_EQ(eb_pubsub_close(broker, 60000), EB_OK);
     CHECK_EQ(eb_pubsub_wait(worker, 60000, &other, sizeof other), EB_CLOSED);
     CHECK_EQ(eb_pubsub_wait(worker, -1, &other, sizeof other), EB_CLOSED);
     CHECK_EQ(eb_pubsub_end(worker), EB_OK);

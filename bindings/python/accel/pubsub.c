@@ -16,19 +16,21 @@ enum { HAS_NEXT = 2 };                                             /* a result o
 
 /* The state of deliver_all. The references are borrowed. */
 typedef struct {
-    PyObject *subscribers; /* cookie => Subscriber */
-    PyObject *caller;      /* settles the deliveries that are not confirmed */
+    PyObject *handlers; /* a weak reference to the broker's Handlers */
+    PyObject *caller;   /* settles the deliveries that are not confirmed */
     PyTypeObject *message_type;
     eb_pubsub_delivery *delivery;
     int64_t size; /* of the buffer at delivery */
     int64_t confirmed;
     int64_t status;     /* of the last settlement */
     int has_slept;      /* see Receiver.deliver */
+    uint64_t lane;      /* the worker of a lane, or 0 */
     int is_interrupted; /* whether a signal handler has raised an exception, which is no failure of a handler */
 
     /* deliver_all owns these while it runs. */
-    PyObject *ident; /* of this thread */
-    PyObject *run;   /* Context.run, or NULL until a subscriber needs it */
+    PyObject *subscribers; /* cookie => Subscriber; NULL while the thread sleeps, so that the broker can be collected */
+    PyObject *ident;       /* of this thread */
+    PyObject *run;         /* Context.run, or NULL until a subscriber needs it */
 } Loop;
 
 static PyObject *make_message(const Loop *loop, PyObject *subscriber) {
@@ -90,8 +92,20 @@ static PyObject *call_subscriber(Loop *loop, PyObject *subscriber) {
     return result;
 }
 
+/* Returns the subscribers, of which a broker that is garbage has none. */
+static PyObject *find_subscribers(const Loop *loop) {
+    PyObject *handlers = PyObject_CallNoArgs(loop->handlers);
+    if (handlers == NULL)
+        return NULL;
+    PyObject *found = handlers == Py_None ? PyDict_New() : PyObject_GetAttrString(handlers, "subscribers");
+    Py_DECREF(handlers);
+    return found;
+}
+
 /* Calls the subscriber of the delivery. The results are those of call_subscriber. */
 static PyObject *find_and_call(Loop *loop) {
+    if (loop->subscribers == NULL && (loop->subscribers = find_subscribers(loop)) == NULL)
+        return NULL;
     PyObject *cookie = PyLong_FromUnsignedLongLong(loop->delivery->cookie);
     if (cookie == NULL)
         return NULL;
@@ -118,17 +132,25 @@ static int settle(Loop *loop, PyObject *result) {
     return 1;
 }
 
-/* Confirms the delivery. Returns 0 after an exception. */
-static int confirm(Loop *loop) {
-    const int releases_lock = loop->has_slept;
-    loop->has_slept = 0;
-    /* close can return after the confirmation. It can see the flag only while this thread lacks the lock. */
-    if (releases_lock && PyObject_SetAttrString(loop->caller, "busy", Py_False) < 0)
-        return 0;
-    UNLOCKED_IF(releases_lock,
-                loop->status = library.eb_pubsub_confirm(loop->delivery->token, loop->delivery, loop->size));
+static void confirm(Loop *loop) {
+    loop->status = library.eb_pubsub_confirm(loop->delivery->token, loop->delivery, loop->size);
     loop->confirmed += loop->status >= 0;
-    return !releases_lock || loop->status != HAS_NEXT || PyObject_SetAttrString(loop->caller, "busy", Py_True) == 0;
+}
+
+/* Confirms without the interpreter's lock. A lane goes on to wait, so that it takes the lock only once for a message.
+ * If that wait has another result than a delivery, the lane's next wait has it again. Returns 0 after an exception. */
+static int confirm_unlocked(Loop *loop) {
+    Py_CLEAR(loop->subscribers);
+    if (PyObject_SetAttrString(loop->caller, "busy", Py_False) < 0) /* close can return after the confirmation */
+        return 0;
+    PyThreadState *thread = PyEval_SaveThread();
+    confirm(loop);
+    loop->has_slept = loop->lane != 0 && loop->status == 1 &&
+                      library.eb_pubsub_wait(loop->lane, EB_PUBSUB_MAX_TIMEOUT, loop->delivery, loop->size) == 1;
+    PyEval_RestoreThread(thread);
+    if (loop->has_slept)
+        loop->status = HAS_NEXT;
+    return loop->status != HAS_NEXT || PyObject_SetAttrString(loop->caller, "busy", Py_True) == 0;
 }
 
 /* Does the same as Receiver._deliver; change both together. Returns 0 after an exception, which may leave the delivery
@@ -143,33 +165,38 @@ static int deliver_all(Loop *loop) {
             continue;
         }
         Py_DECREF(result);
-        is_ok = confirm(loop);
+        if (loop->has_slept)
+            is_ok = confirm_unlocked(loop);
+        else
+            confirm(loop);
     }
+    Py_CLEAR(loop->subscribers);
     Py_CLEAR(loop->ident);
     Py_CLEAR(loop->run);
     return is_ok;
 }
 
-/* Reads the arguments subscribers, caller and Message, and expects this many in all. Returns 0 after an exception. */
+/* Reads the arguments handlers, caller and Message, and expects this many in all. Returns 0 after an exception. */
 static int begin(Loop *loop, PyObject *const *args, Py_ssize_t count, Py_ssize_t expected) {
-    if (count != expected || !PyDict_Check(args[0]) || !PyType_Check(args[2])) {
+    if (count != expected || !PyType_Check(args[2])) {
         PyErr_BadArgument();
         return 0;
     }
-    *loop = (Loop){.subscribers = args[0], .caller = args[1], .message_type = (PyTypeObject *)args[2]};
+    *loop = (Loop){.handlers = args[0], .caller = args[1], .message_type = (PyTypeObject *)args[2]};
     return 1;
 }
 
-/* pubsub_deliver(subscribers, caller, Message, address, size, has_slept) is Receiver.deliver for the delivery at the
- * address. */
+/* pubsub_deliver(handlers, caller, Message, address, size, has_slept, lane) is Receiver.deliver for the delivery at
+ * the address. */
 static PyObject *pubsub_deliver(PyObject *module, PyObject *const *args, Py_ssize_t count) {
     (void)module;
     Loop loop;
-    if (!begin(&loop, args, count, 6))
+    if (!begin(&loop, args, count, 7))
         return NULL;
     loop.delivery = PyLong_AsVoidPtr(args[3]);
     loop.size = PyLong_AsLongLong(args[4]);
     loop.has_slept = args[5] == Py_True;
+    loop.lane = PyLong_AsUnsignedLongLongMask(args[6]);
     if (PyErr_Occurred() || !deliver_all(&loop) || PyObject_SetAttrString(loop.caller, "busy", Py_False) < 0)
         return NULL;
     return Py_BuildValue("LL", (long long)loop.confirmed, (long long)loop.status);
@@ -186,7 +213,7 @@ static int allocate(Loop *loop, int64_t size) {
 }
 
 /* Delivers all messages of the walk, and ends it. Returns what pubsub_drain returns. */
-static PyObject *walk_through(Loop *loop, uint64_t walk, PyObject *handlers) {
+static PyObject *walk_through(Loop *loop, uint64_t walk) {
     int64_t taken = 1;
     int is_ok = allocate(loop, sizeof *loop->delivery + FIRST_TEXT_SIZE);
     while (is_ok && (taken == 1 || taken == EB_BUFFER_TOO_SMALL)) {
@@ -199,8 +226,10 @@ static PyObject *walk_through(Loop *loop, uint64_t walk, PyObject *handlers) {
         }
     }
     if (is_ok && taken == EB_PUBSUB_ENDED) {
-        PyObject *none = PyObject_CallMethod(handlers, "free_ended", NULL);
+        PyObject *handlers = PyObject_CallNoArgs(loop->handlers); /* the caller of drain keeps them alive */
+        PyObject *none = handlers == NULL ? NULL : PyObject_CallMethod(handlers, "free_ended", NULL);
         is_ok = none != NULL;
+        Py_XDECREF(handlers);
         Py_XDECREF(none);
         taken = 0;
     }
@@ -211,16 +240,16 @@ static PyObject *walk_through(Loop *loop, uint64_t walk, PyObject *handlers) {
     return is_ok ? PyLong_FromLongLong(has_failed ? taken : loop->confirmed) : NULL;
 }
 
-/* pubsub_drain(subscribers, caller, Message, handle, handlers) returns how many messages were confirmed, or a status.
+/* pubsub_drain(handlers, caller, Message, handle) returns how many messages were confirmed, or a status.
  */
 static PyObject *pubsub_drain(PyObject *module, PyObject *const *args, Py_ssize_t count) {
     (void)module;
     Loop loop;
     uint64_t walk = 0;
-    if (!begin(&loop, args, count, 5))
+    if (!begin(&loop, args, count, 4))
         return NULL;
     const int64_t status = library.eb_pubsub_drain(PyLong_AsUnsignedLongLongMask(args[3]), &walk);
-    return walk == 0 ? PyLong_FromLongLong(status) : walk_through(&loop, walk, args[4]);
+    return walk == 0 ? PyLong_FromLongLong(status) : walk_through(&loop, walk);
 }
 
 /* pubsub_publish(handle, binary, topic, payload) returns the offset. After a negative result, nothing has changed. */

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/internal/ctxerr"
@@ -35,7 +36,7 @@ func (e *Engine) WaitIdle(ctx context.Context) error {
 		if over != nil {
 			return fmt.Errorf("%w: %s", over, left)
 		}
-		for _, done := range left.done {
+		for _, done := range slices.Backward(left.done) { // the last one usually ends last, which saves wake-ups
 			select {
 			case <-done:
 			case <-ctx.Done():

@@ -32,6 +32,7 @@ class Handlers:
     def __init__(self, broker: int, is_in_memory: bool) -> None:
         """Begin without subscribers."""
         self.broker = broker
+        self.reference = weakref.ref(self)  # for the threads, which must not keep the broker alive
         self.is_in_memory = is_in_memory  # then a confirmation never waits
         self.loops = HandlerLoops()
         self.closers: list[None] = []  # an item for each of its handlers that is closing a broker

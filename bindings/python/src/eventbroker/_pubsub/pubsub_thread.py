@@ -53,6 +53,7 @@ class WorkerThread(Thread):
         self.broker = broker
         self.caller = ThreadCaller()
         self._handlers = handlers
+        self._lane = 0  # the worker, if this is the thread of a lane
 
     def _serve(self, worker: int) -> None:
         """Deliver until the thread has to end."""
@@ -84,7 +85,7 @@ class WorkerThread(Thread):
         self.caller.busy = True
         if receiver.needs_thread:
             self._start_another()
-        _, status = receiver.deliver(self._handlers(), has_slept=True)
+        _, status = receiver.deliver(self._handlers, has_slept=True, lane=self._lane)
         if status < CLOSED:
             self.caller.report(ffi.error_of(status))
         return status != 0
@@ -103,7 +104,7 @@ class Lane(WorkerThread):
 
     def run(self) -> None:
         """Deliver until the subscription ends or the broker is closed."""
-        worker = self.worker.get()
+        worker = self._lane = self.worker.get()
         try:
             if worker:
                 self._serve(worker)

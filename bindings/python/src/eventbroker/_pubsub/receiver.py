@@ -26,6 +26,7 @@ from .subscriber import NOT_CALLED
 
 if TYPE_CHECKING:
     from collections.abc import Callable
+    from weakref import ref
 
     from eventbroker._calls.buffer import Buffer
 
@@ -70,21 +71,23 @@ class Receiver:
         """Whether the pool needs another thread during this call (PS-11)."""
         return bool(_read_head(self._buffer)[4])
 
-    def deliver(self, handlers: Handlers | None, has_slept: bool) -> tuple[int, int]:
+    def deliver(self, reference: ref[Handlers], has_slept: bool, lane: int = 0) -> tuple[int, int]:
         """Call the handler of the delivery, and of each delivery that follows a confirmation.
 
         Return how many messages were confirmed, and the library's status for the last one.
 
         A thread that has slept releases the GIL in its first confirmation. A publish may have woken
         many threads, and this one would wait in the library behind them, while they poll for the
-        GIL. In a backlog, releasing it would take longer than the call.
+        GIL. In a backlog, releasing it would take longer than the call. With the worker of a lane,
+        the accelerator also waits for the following deliveries.
         """
         result: tuple[int, int]
-        if handlers is None:  # the broker is garbage
+        if (handlers := reference()) is None:  # the broker is garbage
             result = (0, self._caller.settle(self.token.value, NOT_CALLED))
         elif handlers.is_in_memory and accelerator is not None:
-            place = (addressof(self._buffer), len(self._buffer), has_slept)
-            result = accelerator.pubsub_deliver(handlers.subscribers, self._caller, Message, *place)
+            del handlers
+            place = (addressof(self._buffer), len(self._buffer), has_slept, lane)
+            result = accelerator.pubsub_deliver(reference, self._caller, Message, *place)
         else:
             result = self._deliver(handlers, has_slept)
         self.token.value = 0
@@ -162,7 +165,7 @@ def _drain(receiver: Receiver, handlers: Handlers) -> int:
     failure = None
     while (status := receiver.receive()) == 1 or status in _NOT_SAVED:
         if status == 1:
-            count, status = receiver.deliver(handlers, has_slept=False)
+            count, status = receiver.deliver(handlers.reference, has_slept=False)
             confirmed += count
         if status < 0:  # the message will be offered again; go on with the other subscriptions
             failure = ffi.error_of(status)
