@@ -23,11 +23,11 @@ typedef struct {
     int64_t size; /* of the buffer at delivery */
     int64_t confirmed;
     int64_t status;     /* of the last settlement */
-    int has_slept;      /* see Receiver.deliver */
+    int is_crowded;     /* see Receiver.deliver */
     uint64_t lane;      /* the worker of a lane, or 0 */
     int is_interrupted; /* whether a signal handler has raised an exception, which is no failure of a handler */
 
-    /* deliver_all owns these while it runs. */
+    /* The loop owns these. */
     PyObject *subscribers; /* cookie => Subscriber; NULL while the thread sleeps, so that the broker can be collected */
     PyObject *ident;       /* of this thread */
     PyObject *run;         /* Context.run, or NULL until a subscriber needs it */
@@ -145,10 +145,10 @@ static int confirm_unlocked(Loop *loop) {
         return 0;
     PyThreadState *thread = PyEval_SaveThread();
     confirm(loop);
-    loop->has_slept = loop->lane != 0 && loop->status == 1 &&
-                      library.eb_pubsub_wait(loop->lane, EB_PUBSUB_MAX_TIMEOUT, loop->delivery, loop->size) == 1;
+    loop->is_crowded = loop->lane != 0 && loop->status == 1 &&
+                       library.eb_pubsub_wait(loop->lane, EB_PUBSUB_MAX_TIMEOUT, loop->delivery, loop->size) == 1;
     PyEval_RestoreThread(thread);
-    if (loop->has_slept)
+    if (loop->is_crowded)
         loop->status = HAS_NEXT;
     return loop->status != HAS_NEXT || PyObject_SetAttrString(loop->caller, "busy", Py_True) == 0;
 }
@@ -165,12 +165,11 @@ static int deliver_all(Loop *loop) {
             continue;
         }
         Py_DECREF(result);
-        if (loop->has_slept)
+        if (loop->is_crowded)
             is_ok = confirm_unlocked(loop);
         else
             confirm(loop);
     }
-    Py_CLEAR(loop->subscribers);
     Py_CLEAR(loop->ident);
     Py_CLEAR(loop->run);
     return is_ok;
@@ -186,7 +185,7 @@ static int begin(Loop *loop, PyObject *const *args, Py_ssize_t count, Py_ssize_t
     return 1;
 }
 
-/* pubsub_deliver(handlers, caller, Message, address, size, has_slept, lane) is Receiver.deliver for the delivery at
+/* pubsub_deliver(handlers, caller, Message, address, size, is_crowded, lane) is Receiver.deliver for the delivery at
  * the address. */
 static PyObject *pubsub_deliver(PyObject *module, PyObject *const *args, Py_ssize_t count) {
     (void)module;
@@ -195,9 +194,11 @@ static PyObject *pubsub_deliver(PyObject *module, PyObject *const *args, Py_ssiz
         return NULL;
     loop.delivery = PyLong_AsVoidPtr(args[3]);
     loop.size = PyLong_AsLongLong(args[4]);
-    loop.has_slept = args[5] == Py_True;
+    loop.is_crowded = args[5] == Py_True;
     loop.lane = PyLong_AsUnsignedLongLongMask(args[6]);
-    if (PyErr_Occurred() || !deliver_all(&loop) || PyObject_SetAttrString(loop.caller, "busy", Py_False) < 0)
+    const int is_ok = !PyErr_Occurred() && deliver_all(&loop);
+    Py_XDECREF(loop.subscribers);
+    if (!is_ok || PyObject_SetAttrString(loop.caller, "busy", Py_False) < 0)
         return NULL;
     return Py_BuildValue("LL", (long long)loop.confirmed, (long long)loop.status);
 }
@@ -240,16 +241,21 @@ static PyObject *walk_through(Loop *loop, uint64_t walk) {
     return is_ok ? PyLong_FromLongLong(has_failed ? taken : loop->confirmed) : NULL;
 }
 
-/* pubsub_drain(handlers, caller, Message, handle) returns how many messages were confirmed, or a status.
+/* pubsub_drain(handlers, caller, Message, handle, subscribers) returns how many messages were confirmed, or a status.
  */
 static PyObject *pubsub_drain(PyObject *module, PyObject *const *args, Py_ssize_t count) {
     (void)module;
     Loop loop;
     uint64_t walk = 0;
-    if (!begin(&loop, args, count, 4))
+    if (!begin(&loop, args, count, 5))
         return NULL;
     const int64_t status = library.eb_pubsub_drain(PyLong_AsUnsignedLongLongMask(args[3]), &walk);
-    return walk == 0 ? PyLong_FromLongLong(status) : walk_through(&loop, walk);
+    if (walk == 0)
+        return PyLong_FromLongLong(status);
+    loop.subscribers = Py_NewRef(args[4]); /* only saves time */
+    PyObject *result = walk_through(&loop, walk);
+    Py_XDECREF(loop.subscribers);
+    return result;
 }
 
 /* pubsub_publish(handle, binary, topic, payload) returns the offset. After a negative result, nothing has changed. */

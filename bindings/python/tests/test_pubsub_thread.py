@@ -7,6 +7,7 @@ import threading
 import time
 import weakref
 from collections import Counter
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
 import pytest
@@ -657,3 +658,30 @@ def test_a_broker_forgotten_in_its_own_handler(dispatcher: Dispatcher) -> None:
     with pytest.raises(ClosedError):
         PubSub.from_handle(handle_of_it).create_topic("u")
     eventually(lambda: broker_threads() == [])
+
+
+def test_a_crowd_gets_single_messages_and_backlogs(broker: PubSub) -> None:
+    """Many threads confirm in another way. Each size of a message needs a larger buffer."""
+    handlers = [Collector(lambda m: m.payload != "fails" or m.attempt > 1) for _ in range(40)]
+    for n, handler in enumerate(handlers):
+        broker.subscribe("t", f"s{n}", handler)
+    steps = [["a"], ["b"], ["c", "d", "e"], ["f" * 5000], ["fails"], ["g"]]
+    for payloads in steps:
+        for payload in payloads:
+            broker.publish("t", payload)
+        broker.wait_idle(HANG)
+    broker.close()
+    assert broker_threads() == []
+    for handler in handlers:
+        assert handler.payloads == [*"abcde", "f" * 5000, "fails", "fails", "g"]
+
+
+def test_a_forgotten_crowd_is_collected(dispatcher: Any) -> None:
+    broker = PubSub(dispatcher=dispatcher)
+    broker.create_topic("t")
+    for n in range(40):
+        broker.subscribe("t", f"s{n}", partial(lambda *_: True, broker))
+    broker.publish("t", "x")
+    broker.wait_idle(HANG)
+    del broker
+    eventually(lambda: gc.collect() >= 0 and not broker_threads())

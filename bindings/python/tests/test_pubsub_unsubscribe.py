@@ -95,7 +95,7 @@ def test_unsubscribe_lets_a_call_of_another_thread_begin(
     pausing: list[threading.Thread] = []
 
     monkeypatch.setattr(
-        "eventbroker._pubsub.subscriber.sleep", lambda _: pausing.append(threading.current_thread())
+        "eventbroker._pubsub.handlers.sleep", lambda _: pausing.append(threading.current_thread())
     )
     broker.subscribe("t", "itself", lambda _: broker.unsubscribe("t", "itself"))
     broker.subscribe("t", "idle", Collector())

@@ -5,10 +5,12 @@ from __future__ import annotations
 import threading
 import weakref
 from itertools import count
+from time import sleep
 from typing import TYPE_CHECKING
 
 from eventbroker._calls.user_loop import HandlerLoops, blocking_error
 from eventbroker._native import no_wait
+from eventbroker._native.greenlets import find_greenlet_package
 from eventbroker._native.system import system
 
 if TYPE_CHECKING:
@@ -17,6 +19,8 @@ if TYPE_CHECKING:
     from .subscriber import Subscriber
 
 _next_cookie = count(1).__next__  # unique among all brokers
+_PAUSES = 10
+_PAUSE = 0.001  # s
 
 
 class Handlers:
@@ -40,6 +44,7 @@ class Handlers:
         self.renew_lock()
         of_broker[broker] = self
         self.subscribers: dict[int, Subscriber] = {}  # cookie => subscriber
+        self._last_calls: list[list[int]] = []  # the field thread of ended subscribers in a call
         self.free_ended()  # from this call on, the library collects the cookies
 
     def renew_lock(self) -> None:
@@ -49,29 +54,43 @@ class Handlers:
     def add(self, subscriber: Subscriber, subscribe: Callable[[int], object]) -> None:
         """Add the subscriber with a new cookie, and call subscribe(cookie)."""
         cookie = _next_cookie()
-        with self._lock:
-            self.subscribers[cookie] = subscriber  # deliveries may come before subscribe returns
-            try:
-                subscribe(cookie)
-            except Exception:
-                self.subscribers.pop(cookie, None)
-                raise
+        self.subscribers[cookie] = subscriber  # deliveries may come before subscribe returns
+        try:
+            subscribe(cookie)
+        except Exception:
+            self.subscribers.pop(cookie, None)
+            raise
         self.free_ended()
 
-    def remove(self, unsubscribe: Callable[[], bool]) -> bool:
-        """Return unsubscribe(), and remove its subscriber."""
-        with self._lock:
-            is_removed = unsubscribe()
-            ended = self._take_ended()
-        for subscriber in ended:
-            subscriber.wait_until_begun()
-        return is_removed
-
     def free_ended(self) -> None:
-        """Remove the subscribers whose subscriptions have ended."""
+        """Remove the subscribers whose subscriptions have ended.
+
+        When it returns, all of them are marked, also those whose cookies another thread has taken.
+        """
+        ended = []
         with self._lock:
-            ended = self._take_ended()
+            while (cookie := no_wait.pubsub_ended(self.broker)) > 0:
+                ended.append(self._end(cookie))
+            threads = [*self._last_calls, *(one.thread for one in ended if one)]
+            self._last_calls = [thread for thread in threads if thread[0]]
         del ended
+
+    def wait_until_begun(self) -> None:
+        """Let the last calls of ended subscribers reach the first line of their handlers.
+
+        Python can switch threads at the entry of a function. In a backlog, nearly every switch is
+        there, and the handler would seem to begin after unsubscribe. The wait is short, because a
+        slow handler must hold up no caller (PS-21). It counts pauses and not time, because other
+        threads may get the GIL first.
+        """
+        threads, idle = self._last_calls, (0, threading.get_ident())
+        for _ in range(0 if find_greenlet_package() else _PAUSES):
+            if all(thread[0] in idle for thread in threads):
+                break
+            sleep(_PAUSE)
+        with self._lock:  # a slow handler has begun by now
+            waited = set(map(id, threads))
+            self._last_calls = [one for one in self._last_calls if id(one) not in waited]
 
     def clear(self) -> None:
         """Remove all subscribers, because the broker is closed."""
@@ -83,13 +102,6 @@ class Handlers:
         """Raise RuntimeError if a wait for the handlers would block their event loop."""
         if self.loops.needs_this_thread():
             raise blocking_error(call, instead)
-
-    def _take_ended(self) -> list[Subscriber]:
-        ended = []
-        while (cookie := no_wait.pubsub_ended(self.broker)) > 0:
-            if (subscriber := self._end(cookie)) is not None:
-                ended.append(subscriber)
-        return ended
 
     def _end(self, cookie: int) -> Subscriber | None:
         subscriber = self.subscribers.pop(cookie, None)

@@ -36,6 +36,7 @@ if TYPE_CHECKING:
 _INTERRUPTED = (PUBSUB_NOT_CALLED, None, 0)
 _NOT_SAVED = (DAMAGED, DISK_FULL, STORAGE)
 _HAS_NEXT = 2  # a result of pubsub_confirm
+_CROWD = 32  # subscriptions
 _HEAD_SIZE = PUBSUB_DELIVERY_LAYOUT.size
 _FIRST_TEXT_SIZE = 1280  # bytes for a topic and a payload; the buffer grows if they need more
 _read_head = PUBSUB_DELIVERY_LAYOUT.unpack_from
@@ -76,30 +77,32 @@ class Receiver:
 
         Return how many messages were confirmed, and the library's status for the last one.
 
-        A thread that has slept releases the GIL in its first confirmation. A publish may have woken
-        many threads, and this one would wait in the library behind them, while they poll for the
-        GIL. In a backlog, releasing it would take longer than the call. With the worker of a lane,
-        the accelerator also waits for the following deliveries.
+        A publish may have woken a crowd of threads. This one would then wait in the library behind
+        them, while they poll for the GIL, so it releases the GIL in its first confirmation.
+        Otherwise that would take longer than the call. With the worker of a lane, the accelerator
+        then also waits for the following deliveries.
         """
         result: tuple[int, int]
-        if (handlers := reference()) is None:  # the broker is garbage
+        handlers = reference()
+        is_crowded = has_slept and handlers is not None and len(handlers.subscribers) >= _CROWD
+        if handlers is None:  # the broker is garbage
             result = (0, self._caller.settle(self.token.value, NOT_CALLED))
         elif handlers.is_in_memory and accelerator is not None:
             del handlers
-            place = (addressof(self._buffer), len(self._buffer), has_slept, lane)
+            place = (addressof(self._buffer), len(self._buffer), is_crowded, lane)
             result = accelerator.pubsub_deliver(reference, self._caller, Message, *place)
         else:
-            result = self._deliver(handlers, has_slept)
+            result = self._deliver(handlers, is_crowded)
         self.token.value = 0
         return result
 
-    def _deliver(self, handlers: Handlers, has_slept: bool) -> tuple[int, int]:
+    def _deliver(self, handlers: Handlers, is_crowded: bool) -> tuple[int, int]:
         """Do the same as the loop of accel/pubsub.c. Change both together."""
         buffer = self._buffer
         caller = self._caller
         subscribers = handlers.subscribers
         in_backlog = no_wait.pubsub_confirm if handlers.is_in_memory else abi.pubsub_confirm
-        confirm = abi.pubsub_confirm if has_slept else in_backlog
+        confirm = abi.pubsub_confirm if is_crowded else in_backlog
         ident = get_ident()
         token = self.token.value
         arguments = (token, addressof(buffer), len(buffer))

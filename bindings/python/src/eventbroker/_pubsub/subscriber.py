@@ -3,15 +3,12 @@
 from __future__ import annotations
 
 from functools import partial
-from threading import get_ident
-from time import sleep
 from types import FunctionType, MethodType
 from typing import TYPE_CHECKING, Any, Literal, NamedTuple
 
 from eventbroker._calls import coroutines
 from eventbroker._calls.result import warn_about
 from eventbroker._native.constants import PUBSUB_FAILED, PUBSUB_FILTERED, PUBSUB_NOT_CALLED
-from eventbroker._native.greenlets import find_greenlet_package
 from eventbroker._native.lazy import annotationlib, asyncio, inspect
 from eventbroker._values.argument import is_async
 
@@ -24,8 +21,6 @@ if TYPE_CHECKING:
     from .message import Filter, Message
 
 _POLL = 0.1  # s
-_PAUSES = 10
-_PAUSE = 0.001  # s
 _TOPIC_AND_MESSAGE = 2  # arguments
 _RETURNED_NONE = "returned None, so its messages fail: return True to confirm"
 
@@ -75,20 +70,6 @@ class Subscriber(NamedTuple):
         if returned is True:
             return True
         return self.conclude(returned) if context is None else context.run(self.conclude, returned)
-
-    def wait_until_begun(self) -> None:
-        """Let a call that another thread has just made reach the first line of its handler.
-
-        Python can switch threads at the entry of a function. In a backlog, nearly every switch is
-        there, and the handler would seem to begin after unsubscribe. The wait is short, because a
-        slow handler must hold up no caller (PS-21). It counts pauses and not time, because other
-        threads may get the GIL first.
-        """
-        if self.thread[0] == get_ident() or find_greenlet_package():
-            return
-        for _ in range(_PAUSES):
-            if self.thread[0]:
-                sleep(_PAUSE)
 
     def conclude(self, returned: object) -> Literal[True] | Unconfirmed:
         """Return True if what call has returned confirms the message (PS-03, PS-12).
