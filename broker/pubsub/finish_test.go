@@ -133,9 +133,11 @@ func TestClose_RetriesForALimitedTime_PS22(t *testing.T) {
 		attempts       int
 		drained, timed string // the calls without and with back-offs
 		warning        string
+		limit          time.Duration
 	}{
-		{0, "x1 x2 x3 y1", "x1 x2 x3 y1", "^$"},
-		{NoLimit, "x1 x2 x3", "x1 x2 x3 x4", " records=2 "},
+		{0, "x1 x2 x3 y1", "x1 x2 x3 y1", "^$", time.Second},
+		// The third offer of the closing is x4, after 0.7 s. Other work then has a second, which is enough for x5.
+		{NoLimit, "x1 x2 x3", "x1 x2 x3 x4 x5", " records=2 ", 1700 * time.Millisecond},
 	} {
 		withEachDispatcher(t, func(t *testing.T, o Options) {
 			o.MaxAttempts = test.attempts
@@ -144,7 +146,8 @@ func TestClose_RetriesForALimitedTime_PS22(t *testing.T) {
 			a := record(t, b, "a", failFirst("x", NoLimit))
 			other := record(t, b, "other", nil)
 			publish(t, b, "x", "y")
-			assert.Less(t, timeClose(t, b), time.Second)
+			synctest.Wait() // otherwise x1 may or may not count as an offer of the closing
+			assert.Less(t, timeClose(t, b), test.limit)
 			if o.Dispatcher == Synchronous {
 				assert.Equal(t, test.drained, a.String())
 			} else {
