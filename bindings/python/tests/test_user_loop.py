@@ -1,7 +1,9 @@
 """Async handlers of PubSub and serve run in the event loop that has subscribed them (PS-24)."""
 
 import asyncio
+import gc
 import threading
+import warnings
 from typing import TYPE_CHECKING, Any
 
 import pytest
@@ -324,6 +326,28 @@ def test_the_messages_of_a_file_wait_for_the_loop(is_used: bool, path: Path) -> 
     else:
         broker.close()
         assert loops.seen == []
+
+
+def test_a_task_that_its_loop_never_starts_is_discarded(monkeypatch: pytest.MonkeyPatch) -> None:
+    """That happens if a call begins in the last turn of asyncio.run."""
+    broker = PubSub(dispatcher="lanes")
+    broker.create_topic("t")
+    loops = Loops()
+    loop = asyncio.new_event_loop()
+    loop.run_until_complete(broker.asubscribe("t", "a", loops.handle))
+    posted = threading.Event()
+    post = loop.call_soon_threadsafe
+    monkeypatch.setattr(loop, "call_soon_threadsafe", lambda *given: (post(*given), posted.set()))
+    broker.publish("t", "x")
+    assert posted.wait(HANG)
+    with warnings.catch_warnings(record=True, action="always") as caught:
+        loop.stop()
+        loop.run_forever()  # one turn, which creates the task
+        loop.close()
+        broker.close()
+        gc.collect()
+    assert [str(one.message) for one in caught] == []
+    assert len(loops.seen) == 1
 
 
 def test_a_wait_for_another_broker_leaves_a_stopped_loop_alone() -> None:

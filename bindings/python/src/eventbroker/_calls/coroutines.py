@@ -10,7 +10,6 @@ from __future__ import annotations
 import threading
 from contextlib import suppress
 from contextvars import ContextVar
-from functools import partial
 from queue import Empty, SimpleQueue
 from typing import TYPE_CHECKING, Any, NamedTuple
 from weakref import ref
@@ -233,6 +232,8 @@ class _Call:
             return False
         if not is_finished:
             _call_soon(loop, self._cancel)
+            if loop.is_closed():
+                self._discard_unstarted()
             raise CutOffError
         if self._home and (
             not self.tasks or (self.tasks[0].cancelled() and self.tasks[0].cancelling())
@@ -279,8 +280,17 @@ class _Call:
             if self.has_ended:
                 return
             self._has_begun = True
+        self._work = work
         self.tasks[:] = [asyncio.create_task(_protect(work, self._admit, self))]
-        self.tasks[0].add_done_callback(partial(self._continue_after, work))
+        self.tasks[0].add_done_callback(self._continue_after)
+
+    def _discard_unstarted(self) -> None:
+        """Discard the work if its task is from the last turn of a loop that is closed."""
+        for task in self.tasks:
+            outer = task.get_coro()
+            if inspect.iscoroutine(outer) and inspect.getcoroutinestate(outer) == "CORO_CREATED":
+                discard(outer)
+                discard(self._work)
 
     def _cancel(self) -> None:
         self._follow = None
@@ -290,9 +300,9 @@ class _Call:
             return
         self._end()  # the exception may have come after the first get
 
-    def _continue_after(self, work: Awaitable[Any], task: asyncio.Task[Any]) -> None:
+    def _continue_after(self, task: asyncio.Task[Any]) -> None:
         if task.cancelled():  # perhaps before its first step
-            discard(work)
+            discard(self._work)
         follow = self._follow if _has_returned_none(task) and not self.has_ended else None
         if follow and (more := follow()) is not None:
             self._start(more)
