@@ -4,6 +4,7 @@
 "isolated" interpreters Python forbids some things.
 """
 
+import re
 from typing import TYPE_CHECKING
 
 import pytest
@@ -103,7 +104,10 @@ os.write({{write}}, repr([b.handle for b in (e, m, s, *pushed)]).encode())
         except ClosedError: pass
 print(own.create("t", 1), threading.active_count())
 """)
-    assert (done.stdout, done.stderr, done.returncode) == ("True 1\n", "", 0)
+    assert (done.stdout, done.returncode) == ("True 1\n", 0)
+    # The main interpreter logs each message whose call the end has cut off.
+    lost = r"unhandled records were given up: by=close topic=t subscription=\w+ records=1\n"
+    assert re.fullmatch(f"({lost})*", done.stderr)
 
 
 @pytest.mark.parametrize("kind", ["legacy", "isolated"])
