@@ -72,11 +72,24 @@ with_cmake() {
     ctest --test-dir "$folder" --output-on-failure --no-tests=error
 }
 
+# build_with_asan builds the library that the sanitizer checks. Go knows GCC only by "gcc" at the start of its
+# version, where some builds of it have their target.
+build_with_asan() {
+    local compiler=$build/asan-cc
+    cat >"$compiler" <<END
+#!/bin/sh
+[ "\$*" = --version ] || exec ${CC:-gcc} "\$@"
+${CC:-gcc} --version | sed '1s/^[^ ]*-gcc /gcc /'
+END
+    chmod +x "$compiler"
+    CC=$compiler cabi/build.sh build/lib-asan -asan
+}
+
 # with_address_sanitizer FOLDER SOURCE: compiles the tests once and runs them twice:
 # with the library that users have, and with a library that the sanitizer checks as well.
 with_address_sanitizer() {
     local sanitize=-DEVENTBROKER_SANITIZE=address,undefined
-    cabi/build.sh build/lib-asan -asan
+    build_with_asan
     with_cmake "$1-asan" "$2" lib $sanitize -DEVENTBROKER_LIBRARY_ASAN=OFF
     with_cmake "$1-asan" "$2" lib-asan $sanitize -DEVENTBROKER_LIBRARY_ASAN=ON
 }
