@@ -337,7 +337,12 @@ def test_a_task_that_its_loop_never_starts_is_discarded(monkeypatch: pytest.Monk
     loop.run_until_complete(broker.asubscribe("t", "a", loops.handle))
     posted = threading.Event()
     post = loop.call_soon_threadsafe
-    monkeypatch.setattr(loop, "call_soon_threadsafe", lambda *given: (post(*given), posted.set()))
+
+    def post_and_tell(*given: Any) -> None:
+        post(*given)
+        posted.set()
+
+    monkeypatch.setattr(loop, "call_soon_threadsafe", post_and_tell)
     broker.publish("t", "x")
     assert posted.wait(HANG)
     with warnings.catch_warnings(record=True, action="always") as caught:
