@@ -117,6 +117,8 @@ func (p progress) verify(t *testing.T, path string, failing bool) {
 			messages := readBack(t, b, topic, retain)
 			require.GreaterOrEqual(t, messages[len(messages)-1].Offset, last, "of %s", topic)
 			require.LessOrEqual(t, messages[len(messages)-1].Offset, last+1, "of %s", topic)
+			// Otherwise two kills in a row, each between a publish and its line, would add up.
+			p.last[topic] = messages[len(messages)-1].Offset
 		}
 	}
 	p.checkOffset(t, b, single, single)
