@@ -487,3 +487,34 @@ def test_it_also_raises_if_a_function_turns_out_async(
         await service.astop()
 
     run(main())
+
+
+def test_an_async_handler_does_not_wait_for_its_own_loop() -> None:
+    """The handlers of both brokers run in the package's loop."""
+    with PubSub(dispatcher="lanes") as broker, PubSub(dispatcher="lanes") as other:
+
+        async def close_other(_: Message) -> bool:
+            other.publish("t", "x")
+            other.close()
+            return True
+
+        for one, handler in (other, Loops().handle), (broker, close_other):
+            one.create_topic("t")
+            one.subscribe("t", "a", handler)
+        broker.publish("t", "x")
+        broker.wait_idle(HANG)
+        assert broker.dead_letters("t", "a") == []
+        with pytest.raises(eventbroker.ClosedError):
+            other.publish("t", "x")
+
+
+def test_a_borrower_waits_for_a_foreign_broker(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Python does not know the handlers of a broker that another language has opened."""
+    monkeypatch.setattr("eventbroker._pubsub.lifetime.of_broker", {})
+    with PubSub(dispatcher="lanes") as owner:
+        owner.create_topic("t")
+        owner.subscribe("t", "a", bool)
+        with PubSub.from_handle(owner.handle) as borrower:
+            borrower.publish("t", "x")
+            borrower.wait_idle(HANG)
+        assert owner.offset("t", "a") == 1

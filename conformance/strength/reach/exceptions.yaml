@@ -61,9 +61,25 @@ python:
   test_subscriptions_come_and_go_while_messages_flow: [NOT_CALLED, not_called]
   test_a_handler_that_exceeds_the_time_out_has_failed:
     [pubsub_thread.py, "receiver.py close:", 'else to_milliseconds("handler_timeout"']
-  test_drain_serves_the_others_if_something_cannot_be_saved: ["receiver.py drain:"]
+  test_drain_serves_the_others_if_something_cannot_be_saved: ["receiver.py _drain:"]
   test_a_borrower_waits_in_publish_as_long_as_the_owner: [self._block_timeout is None]
   test_tasks_run_while_a_pubsub_waits: [return await arun(]
+  test_a_handler_uses_the_queue_of_its_loop:
+    ["user_loop.py find:", "user_loop.py register:",
+     "pubsub.py _subscribe: if is_async", "pubsub.py drain: if handlers.loops.needed"]
+  test_a_handler_without_a_loop_takes_that_of_the_block: ["user_loop.py set_default:"]
+  test_an_exception_cancels_the_handlers_in_the_loop:
+    ["user_loop.py cancel_calls:", "pubsub.py adrain: if self._has_threads"]
+  test_an_async_handler_does_not_wait_for_its_own_loop: ["user_loop.py needs_package_loop:"]
+  test_a_blocking_call_of_serve_raises: ["advanced.py wait_idle: if in_loops", "sending.py wait_for_room: if in_loops"]
+  test_a_blocking_loop_raises: ["records.py _check_blocking:"]
+  test_handlers_outlive_their_loop: ["service.py __init__: if self._place.own", "service.py _is_of:"]
+  test_publish_takes_json: ["publish: if json is not"]
+  test_async_handlers_may_close_each_other: ["closing.py finish_work: if exiting"]
+  test_a_borrower_waits_for_a_foreign_broker: ["lifetime.py _blocking:"]
+  test_a_long_chain_of_handlers_ends: ["_publish_for_handler"]
+  test_an_interrupt_in_a_handler_closes_at_once: ["receiver.py walk: if receiver.token"]
+  test_a_handler_that_requires_two_arguments_gets_the_topic: ["subscriber.py _takes_topic:"]
 
 cpp:
   TopicsMayHaveAnExtraPair: ["owned_text.hpp TextList:"]
