@@ -205,20 +205,24 @@ def test_an_async_handler_that_closes_gets_no_further_delivery() -> None:
     assert later.messages == []
 
 
-@each_dispatcher
-def test_an_async_handler_of_serve_finishes_its_own_pubsub(dispatcher: Any) -> None:
-    got = Collector()
-
+async def publish_two_in_a_block(dispatcher: Any, got: Collector) -> None:
     async def note(message: Message) -> bool:
         await asyncio.sleep(0.01)
         return bool(got(message))
 
+    async with PubSub(dispatcher=dispatcher) as inner:
+        inner.create_topic("t")
+        inner.subscribe("t", "a", note)
+        inner.publish("t", "x")
+        inner.publish("t", "y")
+
+
+@each_dispatcher
+def test_an_async_handler_of_serve_finishes_its_own_pubsub(dispatcher: Any) -> None:
+    got = Collector()
+
     async def handle(_: object) -> None:
-        async with PubSub(dispatcher=dispatcher) as inner:
-            inner.create_topic("t")
-            inner.subscribe("t", "a", note)
-            inner.publish("t", "x")
-            inner.publish("t", "y")
+        await publish_two_in_a_block(dispatcher, got)
 
     with EventBroker.at("memory:") as events:
         events.create("jobs")
@@ -233,16 +237,8 @@ def test_an_async_handler_of_serve_finishes_its_own_pubsub(dispatcher: Any) -> N
 def test_a_handler_finishes_another_pubsub(dispatcher: Any, is_async: bool, outer: Any) -> None:
     got = Collector()
 
-    async def note(message: Message) -> bool:
-        await asyncio.sleep(0.01)
-        return bool(got(message))
-
     async def handle(_: Message) -> bool:
-        async with PubSub(dispatcher=dispatcher) as inner:
-            inner.create_topic("t")
-            inner.subscribe("t", "a", note)
-            inner.publish("t", "x")
-            inner.publish("t", "y")
+        await publish_two_in_a_block(dispatcher, got)
         return True
 
     with PubSub(dispatcher=outer) as broker:
