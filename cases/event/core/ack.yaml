@@ -156,7 +156,7 @@ cases:
       - {call: [publish, t, 0, z], returns: 1}
 
   - id: ack-on-another-topic-is-false
-    spec: [EB-13, EB-16]
+    spec: [EB-13]
     why: a group with the same name in another topic has its own deliveries
     new: [5]
     steps:
@@ -243,7 +243,7 @@ cases:
       - {call: [ack, t, g, m, 0, 0], returns: true}
 
   - id: ack-and-retry-by-a-member-that-differs-in-case-is-false
-    spec: [EB-13]
+    spec: [EB-20, EB-13]
     why: M and m are two members
     new: [2]
     steps:

@@ -88,7 +88,7 @@ cases:
       - {call: [poll, t, h, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: a}]}
 
   - id: create-names-differ-by-case
-    spec: [EB-02, EB-16]
+    spec: [EB-20, EB-02]
     why: Orders, orders and ORDERS are three topics
     new: [2]
     steps:
@@ -101,7 +101,7 @@ cases:
       - {call: [join, ORDERS, g, m], returns: [0, 1, 2]}
 
   - id: create-names-that-begin-alike-are-different-topics
-    spec: [EB-02, EB-16]
+    spec: [EB-02]
     why: topics are found by their whole name
     new: [2]
     steps:
@@ -114,7 +114,7 @@ cases:
       - {call: [publish, ttt, 0, x], raises: invalid_argument}
 
   - id: identifier-of-the-whole-alphabet
-    spec: [EB-04]
+    spec: [EB-20]
     why: a name can have 64 characters and every letter, digit, _ and -
     new: [2]
     steps:
@@ -123,7 +123,7 @@ cases:
       - {call: [publish, ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_-, 1, x], returns: 0}
 
   - id: identifier-that-folds-to-ascii-is-invalid
-    spec: [EB-02, EB-04]
+    spec: [EB-20]
     why: a pattern that ignores case takes the Kelvin sign for k, and the long s for s
     new: [1]
     steps:

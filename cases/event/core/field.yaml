@@ -176,7 +176,7 @@ cases:
       - {call: [poll, t, g, a, 64], returns: [{topic: t, partition: 0, offset: 1, payload: p0b}]}
 
   - id: field-identifier-and-range-validation-trailing-newline-unicode-digits-byte-length
-    spec: [EB-04]
+    spec: [EB-20, EB-04]
     why: names with a trailing newline, or with letters or digits outside ASCII, must be refused
     new: [3]
     steps:

@@ -189,7 +189,7 @@ cases:
       - {call: [poll, t, late, m, 1], returns: [{topic: t, partition: 0, offset: 1, payload: b}]}
 
   - id: group-absent-on-one-topic-though-present-on-another
-    spec: [EB-06, EB-16]
+    spec: [EB-06]
     why: a group belongs to one topic
     new: [2]
     steps:
@@ -302,7 +302,7 @@ cases:
       - {call: [publish, t, 0, b], returns: 1}
 
   - id: group-of-another-case-is-another-group
-    spec: [EB-06]
+    spec: [EB-20, EB-06]
     why: g and G each have their own members
     new: [1]
     steps:

@@ -123,7 +123,7 @@ cases:
       - {call: [join, t, g, m2], returns: [2]}
 
   - id: join-sorts-by-the-last-byte-of-long-names
-    spec: [EB-08]
+    spec: [EB-08, EB-20]
     why: names are compared with all their 64 bytes
     new: [2]
     steps:
@@ -154,7 +154,7 @@ cases:
       - {call: [join, t, g, a], returns: [0, 1]}
 
   - id: join-topics-have-groups-of-their-own
-    spec: [EB-08, EB-16]
+    spec: [EB-08]
     why: a group with the same name in another topic is another group
     new: [2]
     steps:

@@ -118,7 +118,7 @@ cases:
       - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: p0}]}
 
   - id: poll-an-empty-topic-is-empty
-    spec: [EB-12, EB-15]
+    spec: [EB-12]
     why: poll does not wait
     new: [3]
     steps:
@@ -247,7 +247,7 @@ cases:
       - {call: [poll, t, g, m, 64], returns: [{topic: t, partition: 0, offset: 2, payload: a2}]}
 
   - id: poll-sees-what-was-published-after-an-empty-poll
-    spec: [EB-12, EB-15]
+    spec: [EB-12]
     why: after an empty poll, the next poll must find new records
     new: [3]
     steps:

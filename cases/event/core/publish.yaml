@@ -158,7 +158,7 @@ cases:
       - {call: [publish, t, 0, no4], returns: -1}
 
   - id: payload-comes-back-byte-for-byte
-    spec: [EB-05, EB-16]
+    spec: [EB-21]
     why: a byte order mark, blanks, NUL, accents and line ends must not be removed or replaced
     new: [3]
     steps:
@@ -174,7 +174,7 @@ cases:
       - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 2, payload: ""}]}
 
   - id: publish-of-null-to-a-full-partition-is-invalid
-    spec: [EB-05, EB-04]
+    spec: [EB-04, EB-20]
     why: the payload is validated before the room is checked
     new: [1]
     steps:

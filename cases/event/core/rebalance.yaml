@@ -182,7 +182,7 @@ cases:
       - {call: [ack, t, h, a, 0, 0], returns: true}
 
   - id: rebalance-of-one-topic-leaves-other-topics-alone
-    spec: [EB-10, EB-16]
+    spec: [EB-10]
     why: a group with the same name in another topic does not change
     new: [3]
     steps:

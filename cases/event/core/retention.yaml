@@ -164,7 +164,7 @@ cases:
       - {call: [publish, t, 0, z], returns: -1}
 
   - id: retention-topics-are-trimmed-separately
-    spec: [EB-14, EB-16]
+    spec: [EB-14]
     why: a group holds back records of its own topic only
     new: [1]
     steps:

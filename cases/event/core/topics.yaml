@@ -19,7 +19,7 @@ cases:
       - {call: [retry, t, g, m, 0, 0], returns: false}
 
   - id: topic-records-do-not-mix
-    spec: [EB-16, EB-05]
+    spec: [EB-05, EB-16]
     why: each topic has its own records
     new: [2]
     steps:
@@ -36,7 +36,7 @@ cases:
       - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: of-t}]}
 
   - id: topic-of-another-case-is-another-topic
-    spec: [EB-16, EB-05]
+    spec: [EB-20]
     why: topics with names in another case share nothing
     new: [1]
     steps:
@@ -54,7 +54,7 @@ cases:
       - {call: [publish, orders, 0, smaller], returns: -1}
 
   - id: topics-of-different-widths
-    spec: [EB-16, EB-08]
+    spec: [EB-08]
     why: the same members share out the partitions of each topic
     new: [2]
     steps:

@@ -2,7 +2,7 @@
 system: event
 cases:
   - id: max-payload-of-0-is-the-default
-    spec: [EB-01]
+    spec: [EB-21, EB-01]
     why: 0 means 1,024 bytes in every language
     new: [3, {max_payload: 0}]
     steps:
@@ -11,7 +11,7 @@ cases:
       - {call: [publish, t, 0, {repeat: x, times: 1024}], returns: 0}
 
   - id: max-payload-of-1-byte-accepts-1-and-refuses-2
-    spec: [EB-01, EB-05]
+    spec: [EB-21, EB-01]
     why: the smallest limit is one byte
     new: [3, {max_payload: 1}]
     steps:
@@ -26,7 +26,7 @@ cases:
       - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 1, payload: ""}]}
 
   - id: max-payload-of-1-mib-is-accepted
-    spec: [EB-01, EB-05]
+    spec: [EB-21, EB-01]
     why: the largest limit is 1 MiB, and such payloads come back complete
     new: [2, {max_payload: 1048576}]
     steps:
@@ -40,7 +40,7 @@ cases:
       - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 1, payload: {repeat: "y", times: 1025}}]}
 
   - id: max-payload-below-the-default-shuts-shorter-payloads-out
-    spec: [EB-01, EB-05]
+    spec: [EB-21, EB-01]
     why: a smaller limit must replace the default of 1,024 bytes
     new: [2, {max_payload: 10}]
     steps:
@@ -50,7 +50,7 @@ cases:
       - {call: [publish, t, 0, abcdefghij], returns: 0}
 
   - id: max-payload-does-not-limit-identifiers
-    spec: [EB-01]
+    spec: [EB-20, EB-01]
     why: the limit is only for payloads
     new: [2, {max_payload: 1}]
     steps:

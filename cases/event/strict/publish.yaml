@@ -2,7 +2,7 @@
 system: event
 cases:
   - id: publish-invalid-to-a-full-partition-is-invalid
-    spec: [EB-05, EB-04]
+    spec: [EB-04, EB-21]
     why: arguments are validated even if there is no room
     new: [1]
     steps:

@@ -104,11 +104,9 @@ func (c *Case) wrongConstructors(system surface.System) (cases []Case) {
 
 // repeat returns the case with the id, reason, clauses and features of a wrong call.
 func (c Case) repeat(op surface.Operation, wrong wrongCall) Case {
-	c.ID = strings.TrimSuffix(c.ID, "arguments") + strings.ReplaceAll(op.Name+"-"+wrong.param, "_", "-")
-	c.Why = fmt.Sprintf("a wrong %s of %s is refused and changes nothing", wrong.param, op.Name)
-	if !slices.Contains(c.Spec, op.Clause) {
-		c.Spec = append(slices.Clone(c.Spec), op.Clause)
-	}
+	c.ID = strings.TrimSuffix(c.ID, "arguments") + strings.ReplaceAll(op.Name+"-"+wrong.param.Name, "_", "-")
+	c.Why = fmt.Sprintf("a wrong %s of %s is refused and changes nothing", wrong.param.Name, op.Name)
+	c.Spec = c.clausesOf(op, wrong)
 	c.Needs, c.Copy = nil, true
 	c.Options = c.withoutIdleLimit(c.Options, wrong)
 	if wrong.feature != "" {
@@ -126,10 +124,39 @@ func (c Case) repeat(op surface.Operation, wrong wrongCall) Case {
 	return c
 }
 
+// The event broker's clauses that hold for the arguments of all operations.
+const (
+	topicClause   = "EB-03"
+	nameClause    = "EB-20" // also forbids null for any string
+	payloadClause = "EB-21"
+)
+
+// clausesOf returns the clauses of a case with a wrong call. For the event broker, the clause that forbids the
+// value comes first.
+func (c *Case) clausesOf(op surface.Operation, wrong wrongCall) (clauses []string) {
+	add := func(applies bool, clause string) {
+		if applies && !slices.Contains(clauses, clause) {
+			clauses = append(clauses, clause)
+		}
+	}
+	if c.System == "event" {
+		add(wrong.feature == surface.NullStrings, nameClause)
+		add(wrong.param.Name == "topic" && op.Name != "create", topicClause) // no topic has a wrong name
+		add(wrong.param.Type == surface.Identifier, nameClause)
+		add(wrong.param.Name == "payload", payloadClause)
+		add(len(clauses) == 0, op.Clause)
+	}
+	for _, clause := range c.Spec {
+		add(true, clause)
+	}
+	add(true, op.Clause)
+	return clauses
+}
+
 // withoutIdleLimit leaves out a max_payload that has no effect, so that a broker without this option can run the case.
 // A wrong payload exceeds only the event broker's default, so the other systems need the option for that call.
 func (c *Case) withoutIdleLimit(options map[string]any, wrong wrongCall) map[string]any {
-	isNeeded := c.System != "event" && wrong.param == "payload"
+	isNeeded := c.System != "event" && wrong.param.Name == "payload"
 	if !isNeeded && len(options) == 1 && options["max_payload"] == int64(model.DefaultEventPayload) {
 		return nil
 	}

@@ -34,7 +34,7 @@ func TestLoad_AddsCasesWithWrongArguments(t *testing.T) {
 	cases, err = corpus.Select(cases, []string{"wrong-publish-payload-null"})
 	require.NoError(t, err)
 	assert.Equal(t, corpus.Case{
-		ID: "wrong-publish-payload-null", System: "event", Spec: []string{"EB-04", "EB-05"}, Needs: []string{surface.NullStrings},
+		ID: "wrong-publish-payload-null", System: "event", Spec: []string{"EB-20", "EB-21", "EB-04", "EB-05"}, Needs: []string{surface.NullStrings},
 		Why: "a wrong payload of publish is refused and changes nothing",
 		New: []any{int64(1)},
 		Steps: []corpus.Step{
@@ -44,6 +44,22 @@ func TestLoad_AddsCasesWithWrongArguments(t *testing.T) {
 		},
 		File: "a.yaml", Line: 11, Copy: true,
 	}, cases[0])
+}
+
+func TestLoad_NamesTheClauseOfTheWrongValueFirst(t *testing.T) {
+	cases, err := corpus.Load(files("a.yaml", wrongArguments))
+	require.NoError(t, err)
+	for id, want := range map[string][]string{
+		"wrong-create-topic":           {"EB-20", "EB-04", "EB-02"},
+		"wrong-create-partition-count": {"EB-02", "EB-04"},
+		"wrong-publish-topic":          {"EB-03", "EB-20", "EB-04", "EB-05"},
+		"wrong-publish-topic-null":     {"EB-20", "EB-03", "EB-04", "EB-05"},
+		"wrong-publish-payload":        {"EB-21", "EB-04", "EB-05"},
+	} {
+		selected, err := corpus.Select(cases, []string{id})
+		require.NoError(t, err)
+		assert.Equal(t, want, selected[0].Spec, id)
+	}
 }
 
 func TestLoad_LeavesOutOnlyRepeats(t *testing.T) {
@@ -65,7 +81,7 @@ func TestLoad_LeavesOutOnlyRepeats(t *testing.T) {
 }
 
 func TestLint_OperationWithoutWrongArguments(t *testing.T) {
-	folder := files("CONTRACT.md", "EB-04 a\nEB-02 b\nEB-05 c\nEB-17 d\nEB-01 e\n", "a.yaml", wrongArguments)
+	folder := files("CONTRACT.md", "EB-04 a\nEB-02 b\nEB-05 c\nEB-17 d\nEB-01 e\nEB-03 f\nEB-20 g\nEB-21 h\n", "a.yaml", wrongArguments)
 	_, err := corpus.Lint(folder, nil, nil)
 	require.NoError(t, err, "the corpus of a user may be older than an operation")
 	_, err = corpus.Lint(folder, nil, files())

@@ -22,13 +22,13 @@ type wrongValue struct {
 // A wrongCall is the arguments of a good call with one wrong value.
 type wrongCall struct {
 	wrongValue
-	param string
+	param surface.Param
 	args  []any
 }
 
 // wrongCalls returns the wrong calls in groups with the same parameter and feature.
 func wrongCalls(op surface.Operation, args []any) (groups [][]wrongCall) {
-	add := func(param string, values []wrongValue, with func(any) []any) {
+	add := func(param surface.Param, values []wrongValue, with func(any) []any) {
 		for _, feature := range append([]string{""}, surface.Features...) {
 			var group []wrongCall
 			for _, v := range values {
@@ -46,13 +46,13 @@ func wrongCalls(op surface.Operation, args []any) (groups [][]wrongCall) {
 		if s, ok := p.Type.(surface.Scalar); ok && s.IsString() {
 			values = append(values, wrongValue{surface.NullStrings, nil})
 		}
-		add(p.Name, values, func(v any) []any { return withItem(args, i, v) })
+		add(p, values, func(v any) []any { return withItem(args, i, v) })
 	}
 	if last := len(op.Params); last < len(args) {
 		options := args[last].(map[string]any)
 		for _, p := range op.Options {
 			if value, given := options[p.Name]; given {
-				add(p.Name, wrongValues(p.Type, value), func(v any) []any {
+				add(p, wrongValues(p.Type, value), func(v any) []any {
 					return withItem(args, last, withField(options, p.Name, v))
 				})
 			}

@@ -80,7 +80,7 @@ type Limits struct {
 
 // The limits in bytes if the option max_payload is missing or 0.
 const (
-	DefaultEventPayload = 1024    // EB-05
+	DefaultEventPayload = 1024    // EB-21
 	DefaultMaxPayload   = 1 << 20 // of message and pubsub (MB-03)
 )
 

@@ -179,7 +179,7 @@ func CorrectEventRules() EventRules {
 	}
 }
 
-// IsIdentifier reports whether a name has 1 to 64 bytes of A-Z a-z 0-9 _ -.
+// IsIdentifier reports whether a name has 1 to 64 bytes of A-Z a-z 0-9 _ - (EB-20).
 func IsIdentifier(name string) bool {
 	for _, b := range []byte(name) {
 		upper := 'A' <= b && b <= 'Z'
@@ -192,7 +192,7 @@ func IsIdentifier(name string) bool {
 	return 1 <= len(name) && len(name) <= 64
 }
 
-// IsPayload reports whether a payload is valid UTF-8 within the limit, in bytes.
+// IsPayload reports whether a payload is valid UTF-8 within the limit, in bytes (EB-21).
 func IsPayload(payload string, limit int64) bool {
 	return utf8.ValidString(payload) && int64(len(payload)) <= limit
 }
