@@ -162,7 +162,7 @@ cases:
       - {call: [range_assign, {t: 3}, [{id: x, topics: [t], instance_id: x}, {id: w, topics: [t]}]], returns: {x: {t: [0, 1]}, w: {t: [2]}}}
 
   - id: range-sorts-whole-ids-by-their-characters
-    spec: [RA-04]
+    spec: [RA-04, RA-05]
     why: a blank is part of an id, and U+0100 comes after z although its low byte is 0
     new: []
     steps:

@@ -120,7 +120,7 @@ cases:
       - {call: [publish, t, {repeat: x, times: 1048576}], returns: -1}
 
   - id: pubsub-handler-gets-the-payload-unchanged
-    spec: [PS-01, PS-03, PS-21]
+    spec: [PS-01, PS-03, PS-05, PS-21]
     why: a payload may have blanks or be empty, and a name may be long
     new: []
     steps:

@@ -95,7 +95,7 @@ cases:
       - {call: [unsubscribe, t, A], returns: false}
 
   - id: pubsub-unsubscribe-itself-on-a-later-message
-    spec: [PS-08]
+    spec: [PS-08, PS-05]
     why: the messages before still count
     new: []
     steps:

@@ -91,7 +91,7 @@ cases:
       - {call: [join, t, g, m2], returns: [7]}
 
   - id: field-empty-group-forgotten-progress-lost-or-retention-released
-    spec: [EB-11]
+    spec: [EB-11, EB-12]
     why: a group without members must keep its position and the records that it has not acknowledged
     new: [2]
     steps:

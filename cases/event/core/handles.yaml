@@ -18,7 +18,7 @@ cases:
       - {call: [ack, t, g, m, 0, 0], returns: true}
 
   - id: handle-serves-a-member-that-joins-a-group-later
-    spec: [EB-06]
+    spec: [EB-06, EB-12]
     why: a consumer handle must not remember that its member was missing in the group
     new: [4]
     steps:

@@ -53,7 +53,7 @@ cases:
       - {call: [join, t, two, b], returns: [1, 4]}
 
   - id: join-sorts-digits-before-letters
-    spec: [EB-08]
+    spec: [EB-08, EB-20]
     why: the order is 9, A, a
     new: [2]
     steps:

@@ -268,7 +268,7 @@ cases:
       - {call: [poll, t, g, c, 1], returns: [{topic: t, partition: 1, offset: 0, payload: x}]}
 
   - id: leave-frees-the-place-of-a-member
-    spec: [EB-06, EB-11]
+    spec: [EB-06, EB-11, EB-08]
     why: a name that joins 65 times is still one of at most 64 members
     new: [1]
     steps:

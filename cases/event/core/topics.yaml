@@ -2,7 +2,7 @@
 system: event
 cases:
   - id: topic-unknown-is-invalid-for-every-operation
-    spec: [EB-03]
+    spec: [EB-03, EB-04]
     why: only create accepts a topic that does not exist
     new: [2]
     steps:

@@ -22,7 +22,7 @@ cases:
           {topic: t, partition: 33, offset: 0, payload: z}]}
 
   - id: wide-retention-in-the-upper-half
-    spec: [EB-14, EB-05]
+    spec: [EB-14, EB-05, EB-12]
     why: a set of 32 bits would mix up partitions 8 and 40
     new: [1]
     steps:

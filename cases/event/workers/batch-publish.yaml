@@ -91,7 +91,7 @@ cases:
       - {call: [publish_many, u, [[0, a]]], returns: [0]}
 
   - id: batch-publish-with-a-long-payload-changes-nothing
-    spec: [EB-17, EB-04]
+    spec: [EB-17, EB-04, EB-21]
     why: one payload that is too long makes the whole batch fail, at any position
     needs: [batch]
     new: [4]
@@ -116,7 +116,7 @@ cases:
       - {call: [publish_many, t, [[0, c]]], returns: [2]}
 
   - id: batch-publish-with-a-payload-that-is-not-utf-8-changes-nothing
-    spec: [EB-17, EB-04]
+    spec: [EB-17, EB-04, EB-21]
     why: one payload that is not UTF-8 makes the whole batch fail
     needs: [raw_bytes, batch]
     new: [4]

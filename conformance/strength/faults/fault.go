@@ -1,9 +1,10 @@
 // Package faults breaks brokers on purpose. A broken broker is the reference model with
 // one fault. Each fault must make a case of the corpus fail: otherwise the corpus would
-// accept a broker with the same fault.
+// accept a broker with the same fault. If the fault breaks a clause of the core, the case must
+// name this clause: otherwise a report would show the broken clause as passed.
 //
-// If every case that detects fault A also detects fault B, then B is unnecessary and not
-// listed. The test TestImpliedFaults finds such faults.
+// If faults A and B break the same clause, and every case that detects A also detects B, then B is
+// unnecessary and not listed. The test TestImpliedFaults finds such faults.
 package faults
 
 import (
@@ -15,7 +16,10 @@ import (
 // once for each broker, and can keep state for it.
 type Fault[Rules any, Broker model.System] struct {
 	What string // what the broken broker does, in a sentence
-	Core bool   // it breaks a sentence of the specification, so the profile core alone must detect it
+
+	// Breaks is the clause of the core that the fault breaks, or "" for a fault outside the specifications. Take it
+	// from the contract, not from the cases that fail, because it tests the clauses that the cases name.
+	Breaks string
 
 	Rules  func(*Rules)         // changes rules of the model
 	Hears  func(*Call)          // changes a call before the broker gets it, also New
@@ -32,7 +36,7 @@ type Model[Rules any, Broker model.System] struct {
 // A Broken makes brokers with a fault.
 type Broken struct {
 	System, What string
-	Core         bool
+	Breaks       string // see [Fault]
 	New          func(args []any, options map[string]any) (model.System, error)
 }
 
@@ -40,7 +44,7 @@ type Broken struct {
 func (m Model[Rules, Broker]) Break(faults []Fault[Rules, Broker]) []Broken {
 	var all []Broken
 	for _, f := range faults {
-		all = append(all, Broken{m.System, f.What, f.Core, m.with(f)})
+		all = append(all, Broken{m.System, f.What, f.Breaks, m.with(f)})
 	}
 	return all
 }

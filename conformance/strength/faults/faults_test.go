@@ -54,7 +54,7 @@ func TestEveryFaultIsCaught(t *testing.T) {
 	cases := sequentialCases(t)
 	sortByCost(cases)
 	for _, fault := range all {
-		if fault.Core { // the next test demands more
+		if fault.Breaks != "" { // the next test demands more
 			continue
 		}
 		t.Run(fault.System+"/"+fault.What, func(t *testing.T) {
@@ -65,22 +65,21 @@ func TestEveryFaultIsCaught(t *testing.T) {
 	}
 }
 
-// A fault outside the specifications must pass the core, because such a broker is correct by them.
+// A fault must fail a case that names its clause, because otherwise a report shows the clause as passed. A fault
+// outside the specifications must pass the core, because such a broker is correct by them.
 func TestTheCoreCatchesExactlyItsFaults(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow")
 	}
-	cases := slices.DeleteFunc(sequentialCases(t), func(c corpus.Case) bool { return c.Profile != profile.Core })
+	cases := sequentialCases(t)
 	for _, fault := range slices.Concat(all, pubsub.AtTheEdge) {
 		t.Run(fault.System+"/"+fault.What, func(t *testing.T) {
 			t.Parallel()
-			i := slices.IndexFunc(cases, func(c corpus.Case) bool {
-				return c.System == fault.System && runner.JudgeIn(profile.Selection{profile.Core}, &c, carryOut(&c, fault.New), nil) != nil
-			})
-			if fault.Core {
-				assert.NotEqual(t, -1, i, "No case of the core fails with this fault. Add a case.")
+			i := slices.IndexFunc(cases, func(c corpus.Case) bool { return isCaughtInCore(fault, &c) })
+			if fault.Breaks != "" {
+				assert.NotEqual(t, -1, i, "No case of the core that names %s fails with this fault. Add a case, or the clause to a case.", fault.Breaks)
 			} else if i >= 0 {
-				t.Errorf("%s fails with the fault %q. If the specification forbids that, set Core.", cases[i].ID, fault.What)
+				t.Errorf("%s fails with the fault %q. If the specification forbids that, set Breaks.", cases[i].ID, fault.What)
 			}
 		})
 	}
@@ -117,7 +116,7 @@ func TestEveryFaultInAListIsCaught(t *testing.T) {
 
 var findImplied = flag.Bool("implied", false, "run TestImpliedFaults, which takes some minutes")
 
-// A fault is superfluous if every case that catches another fault also catches this one.
+// A fault is superfluous if every case that catches another fault of the same clause also catches this one.
 func TestImpliedFaults(t *testing.T) {
 	if !*findImplied {
 		t.Skip("needs the flag -implied")
@@ -129,8 +128,12 @@ func TestImpliedFaults(t *testing.T) {
 			caught[i] = map[string]bool{}
 			t.Run(fault.What, func(t *testing.T) {
 				t.Parallel()
+				catches := isCaught
+				if fault.Breaks != "" {
+					catches = isCaughtInCore
+				}
 				for _, c := range cases {
-					if isCaught(fault, &c) {
+					if catches(fault, &c) {
 						caught[i][c.ID] = true
 					}
 				}
@@ -140,8 +143,7 @@ func TestImpliedFaults(t *testing.T) {
 	for i := len(faults.Lenient()); i < len(all); i++ { // those before come from a table
 		for j := range all {
 			isEqual := len(caught[i]) == len(caught[j])
-			// A fault outside the core does not show that the core catches another fault.
-			isComparable := all[i].System == all[j].System && (all[j].Core || !all[i].Core)
+			isComparable := all[i].System == all[j].System && all[i].Breaks == all[j].Breaks && len(caught[j]) > 0
 			if isComparable && contains(caught[i], caught[j]) && (!isEqual || j < i) {
 				t.Errorf("%s: remove this fault: %s\nBecause this one implies it: %s", all[i].System, all[i].What, all[j].What)
 				break
@@ -161,6 +163,18 @@ func contains(all, some map[string]bool) bool {
 
 func isCaught(fault faults.Broken, c *corpus.Case) bool {
 	return c.System == fault.System && judge(c, fault.New) != nil
+}
+
+// isCaughtInCore reports whether the case fails with only the profile core. If the fault breaks a clause, the case must
+// also name it.
+func isCaughtInCore(fault faults.Broken, c *corpus.Case) bool {
+	if c.System != fault.System || c.Profile != profile.Core {
+		return false
+	}
+	if fault.Breaks != "" && !slices.Contains(c.Spec, fault.Breaks) {
+		return false
+	}
+	return runner.JudgeIn(profile.Selection{profile.Core}, c, carryOut(c, fault.New), nil) != nil
 }
 
 // loadCorpus shares the cases between the tests, because loading takes seconds.

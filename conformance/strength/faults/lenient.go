@@ -38,7 +38,7 @@ func Lenient() (all []Broken) {
 				if p.Type == surface.Dispatcher || err == nil {
 					continue
 				}
-				all = append(all, lenient(system, New, p.Name, value))
+				all = append(all, lenient(system, New, p, value))
 			}
 		}
 		for _, op := range system.Operations {
@@ -46,7 +46,7 @@ func Lenient() (all []Broken) {
 				for _, value := range wrongValues[p.Type] {
 					isMissing := i >= len(op.Params) && value == nil
 					if !isMissing && op.Name != "calls_of" { // the adapter performs it, not the broker
-						all = append(all, lenient(system, op.Name, p.Name, value))
+						all = append(all, lenient(system, op.Name, p, value))
 					}
 				}
 			}
@@ -58,15 +58,15 @@ func Lenient() (all []Broken) {
 func ones(params []surface.Param) []any { return slices.Repeat([]any{int64(1)}, len(params)) }
 
 // lenient returns a broker that accepts all values of the same kind as the wrong one.
-func lenient(system surface.System, op, param string, wrong any) Broken {
+func lenient(system surface.System, op string, param surface.Param, wrong any) Broken {
 	isAccepted := func(c Call, err error) bool {
 		var invalid *model.InvalidArgument
-		return c.Op == op && errors.As(err, &invalid) && invalid.Argument == param && kindOf(c.Args[param]) == kindOf(wrong)
+		return c.Op == op && errors.As(err, &invalid) && invalid.Argument == param.Name && kindOf(c.Args[param.Name]) == kindOf(wrong)
 	}
 	return Broken{
 		System: system.Name,
-		What:   fmt.Sprintf("%s accepts %s for %s", op, wire.Format(wrong), param),
-		Core:   breaksCore(system, op, param, wrong),
+		What:   fmt.Sprintf("%s accepts %s for %s", op, wire.Format(wrong), param.Name),
+		Breaks: brokenClause(system, op, param, wrong),
 		New: func(args []any, options map[string]any) (model.System, error) {
 			m, err := model.New(system.Name, args, options)
 			if c, ok := newCall(system, New, append(slices.Clone(args), options)); ok && isAccepted(c, err) {
@@ -86,18 +86,21 @@ func lenient(system surface.System, op, param string, wrong any) Broken {
 	}
 }
 
-// breaksCore reports whether a specification demands an error for the value. Only the event broker's names errors.
-func breaksCore(system surface.System, op, param string, wrong any) bool {
+// brokenClause returns the clause of the core that demands an error for the value, or "". Only the event broker's
+// specification names errors.
+func brokenClause(system surface.System, op string, param surface.Param, wrong any) string {
 	operation, _ := system.Find(op)
 	switch {
 	case system.Name != "event" || operation.Feature != "":
-		return false
-	case op == New:
-		return param == "capacity_per_partition"
-	case param == "payload":
-		return wrong == nil
+		return ""
+	case param.Name == "capacity_per_partition":
+		return system.Clause
+	case param.Type == surface.Identifier || wrong == nil:
+		return "EB-20"
+	case op == New || param.Name == "payload" || (param.Name == "offset" && wrong == tooWide): // limits of the profile strict
+		return ""
 	}
-	return param != "offset" || wrong != tooWide
+	return operation.Clause
 }
 
 // kindOf tells negative, small and large integers apart, and other types.

@@ -23,15 +23,15 @@ var decoders = []fault{
 	},
 	{What: "decode_subscription accepts an empty message.", Around: accepting("decode_subscription", isEmpty)},
 	{What: "decode_assignment accepts an empty message.", Around: accepting("decode_assignment", isEmpty)},
-	{What: "decode_subscription refuses additional bytes.", Core: true, Around: only("decode_subscription", withoutRemainder)},
+	{What: "decode_subscription refuses additional bytes.", Breaks: "RA-01", Around: only("decode_subscription", withoutRemainder)},
 	{What: "decode_assignment refuses additional bytes.", Around: only("decode_assignment", withoutRemainder)},
 	{
 		What:   "decode_subscription refuses a generation below -1.",
-		Core:   true,
+		Breaks: "RA-01",
 		Around: refusing("decode_subscription", func(s fields) bool { return s["generation_id"].(int64) < -1 }),
 	}, {
-		What: "decode_subscription refuses negative owned partitions.",
-		Core: true,
+		What:   "decode_subscription refuses negative owned partitions.",
+		Breaks: "RA-01",
 		Around: refusing("decode_subscription", func(s fields) bool {
 			return slices.ContainsFunc(s["owned_partitions"].([]any), func(owned any) bool {
 				return slices.ContainsFunc(owned.(fields)["partitions"].([]any), func(p any) bool { return p.(int64) < 0 })
@@ -51,8 +51,8 @@ var decoders = []fault{
 			return utf8.ValidString(strings.ReplaceAll(s, "\xc0\x80", ""))
 		})),
 	}, {
-		What: "Topics lose a byte order mark.",
-		Core: true,
+		What:   "Topics lose a byte order mark.",
+		Breaks: "RA-01",
 		Around: faults.After(func(_ *model.Assign, _ call, result any) any {
 			topics := result.(fields)["topics"].([]any)
 			for i, topic := range topics {
@@ -81,11 +81,11 @@ var decoders = []fault{
 		},
 	}, {
 		What:   "decode_subscription refuses versions above 3.",
-		Core:   true,
+		Breaks: "RA-01",
 		Around: refusing("decode_subscription", func(s fields) bool { return s["version"].(int64) > 3 }),
 	}, {
-		What: "A length of 128 is negative, because its last byte has a sign.",
-		Core: true,
+		What:   "A length of 128 is negative, because its last byte has a sign.",
+		Breaks: "RA-01",
 		Rules: func(r *rules) {
 			r.Join = func(bytes []byte) int64 {
 				if n := correct.Join(bytes); n != 128 {
@@ -96,11 +96,11 @@ var decoders = []fault{
 		},
 	}, {
 		What:   "decode_subscription returns null for empty user data.",
-		Core:   true,
+		Breaks: "RA-01",
 		Around: changingUserData(func(data string) any { return emptyToNull(wire.Bytes(data)) }),
 	}, {
 		What:   "decode_subscription reads the user data as text.",
-		Core:   true,
+		Breaks: "RA-01",
 		Around: changingUserData(func(data string) any { return wire.Bytes(strings.ToValidUTF8(data, "\ufffd")) }),
 	},
 }

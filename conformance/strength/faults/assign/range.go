@@ -16,13 +16,13 @@ import (
 
 // range_assign.
 var assignments = []fault{
-	{What: "A topic needs a partition.", Core: true, Rules: func(r *rules) { r.Partitions.Min = 1 }},
+	{What: "A topic needs a partition.", Breaks: "RA-05", Rules: func(r *rules) { r.Partitions.Min = 1 }},
 	{
 		What:  "The limit of 10,000,000 partitions is for each topic.",
 		Rules: func(r *rules) { r.Partitions.Max, r.PartitionsInAll.Max = 10_000_000, math.MaxInt64 },
 	}, {
-		What: "Members are sorted by the bytes of little-endian UTF-16.",
-		Core: true,
+		What:   "Members are sorted by the bytes of little-endian UTF-16.",
+		Breaks: "RA-04",
 		Rules: func(r *rules) {
 			r.Order = func(a, b member) int {
 				if a.Instance == nil && b.Instance == nil {
@@ -42,8 +42,8 @@ var assignments = []fault{
 			}
 		},
 	}, {
-		What: "The first member gets all additional partitions.",
-		Core: true,
+		What:   "The first member gets all additional partitions.",
+		Breaks: "RA-04",
 		Rules: func(r *rules) {
 			r.Share = func(n, m, i int64) []int64 {
 				start := n%m + n/m*i
@@ -54,8 +54,8 @@ var assignments = []fault{
 			}
 		},
 	}, {
-		What: "Each member gets n/m partitions, rounded up, while there are any left.",
-		Core: true,
+		What:   "Each member gets n/m partitions, rounded up, while there are any left.",
+		Breaks: "RA-04",
 		Rules: func(r *rules) {
 			r.Share = func(n, m, i int64) []int64 {
 				size := (n + m - 1) / m
@@ -63,8 +63,8 @@ var assignments = []fault{
 			}
 		},
 	}, {
-		What: "A member that names a topic twice counts twice.",
-		Core: true,
+		What:   "A member that names a topic twice counts twice.",
+		Breaks: "RA-05",
 		Rules: func(r *rules) {
 			r.Subscribers = func(topic string, members []member) (subscribers []member) {
 				for _, m := range members {
@@ -78,8 +78,8 @@ var assignments = []fault{
 			}
 		},
 	}, {
-		What: "Members without topics are missing in the result.",
-		Core: true,
+		What:   "Members without topics are missing in the result.",
+		Breaks: "RA-05",
 		Around: faults.After(func(_ *model.Assign, c call, result any) any {
 			for _, m := range membersOf(c) {
 				if len(m["topics"].([]any)) == 0 {
@@ -89,8 +89,8 @@ var assignments = []fault{
 			return result
 		}, "range_assign"),
 	}, {
-		What: "The result has an empty list for unknown topics.",
-		Core: true,
+		What:   "The result has an empty list for unknown topics.",
+		Breaks: "RA-05",
 		Around: faults.After(func(_ *model.Assign, c call, result any) any {
 			for _, m := range membersOf(c) {
 				for _, topic := range m["topics"].([]any) {
@@ -102,8 +102,8 @@ var assignments = []fault{
 			return result
 		}, "range_assign"),
 	}, {
-		What: "Member ids are trimmed.",
-		Core: true,
+		What:   "Member ids are trimmed.",
+		Breaks: "RA-05",
 		Around: faults.After(func(_ *model.Assign, _ call, result any) any {
 			trimmed := fields{}
 			for id, topics := range result.(fields) {
@@ -113,7 +113,7 @@ var assignments = []fault{
 		}, "range_assign"),
 	}, {
 		What:   "An empty list of members is refused.",
-		Core:   true,
+		Breaks: "RA-05",
 		Around: faults.Refuses(func(_ *model.Assign, c call) bool { return len(membersOf(c)) == 0 }, "range_assign"),
 	}, {
 		What: "An instance id that is also a member id is refused.",
@@ -142,14 +142,14 @@ var assignments = []fault{
 		What:   "The number of partitions can be outside 64 bits.",
 		Around: accepting("range_assign", hasCount(func(n any) bool { _, wide := n.(*big.Int); return wide })),
 	}, {
-		What: "Members are sorted by the number that ends their ids.",
-		Core: true,
+		What:   "Members are sorted by the number that ends their ids.",
+		Breaks: "RA-04",
 		Rules: func(r *rules) {
 			r.Order = func(a, b member) int { return cmp.Or(cmp.Compare(lastNumber(a), lastNumber(b)), correct.Order(a, b)) }
 		},
 	}, {
-		What: "Members beyond the number of partitions share the partitions of others.",
-		Core: true,
+		What:   "Members beyond the number of partitions share the partitions of others.",
+		Breaks: "RA-04",
 		Rules: func(r *rules) {
 			r.Share = func(n, m, i int64) []int64 {
 				if n > 0 && i >= n {
@@ -160,7 +160,7 @@ var assignments = []fault{
 		},
 	}, {
 		What:   "There is one assignment for all topics: each topic goes on with the next member.",
-		Core:   true,
+		Breaks: "RA-04",
 		Around: acrossTopics,
 	},
 }

@@ -14,20 +14,20 @@ var arguments = []fault{
 	{What: "The constructor refuses a max_payload of 1.", Hears: faults.Refuse("max_payload", 1)},
 	{What: "The constructor refuses a max_payload of 1 MiB.", Rules: func(r *rules) { r.MaxPayload.Max = 1<<20 - 1 }},
 	{
-		What: "Names with an underscore are refused.",
-		Core: true,
+		What:   "Names with an underscore are refused.",
+		Breaks: "EB-20",
 		Rules: func(r *rules) {
 			r.Identifier = func(name string) bool { return correct.Identifier(name) && !strings.Contains(name, "_") }
 		},
 	}, {
-		What: "Names that begin with a digit are refused.",
-		Core: true,
+		What:   "Names that begin with a digit are refused.",
+		Breaks: "EB-20",
 		Rules: func(r *rules) {
 			r.Identifier = func(name string) bool { return correct.Identifier(name) && (name[0] < '0' || name[0] > '9') }
 		},
 	}, {
-		What: "Names are equal if their first 63 bytes are equal.",
-		Core: true,
+		What:   "Names are equal if their first 63 bytes are equal.",
+		Breaks: "EB-20",
 		Hears: func(c *call) {
 			c.ChangeText(func(name string) string {
 				if len(name) == 64 {
@@ -37,8 +37,8 @@ var arguments = []fault{
 			}, "topic", "group", "member")
 		},
 	}, {
-		What: "Full-width letters in names become ASCII letters, as in NFKC.",
-		Core: true,
+		What:   "Full-width letters in names become ASCII letters, as in NFKC.",
+		Breaks: "EB-20",
 		Hears: func(c *call) {
 			c.ChangeText(func(name string) string {
 				return strings.Map(func(r rune) rune {
@@ -50,12 +50,12 @@ var arguments = []fault{
 			}, "topic", "group", "member")
 		},
 	}, {
-		What:  "A payload ends at its first NUL.",
-		Core:  true,
-		Hears: func(c *call) { c.ChangeText(beforeNUL, "payload") },
+		What:   "A payload ends at its first NUL.",
+		Breaks: "EB-21",
+		Hears:  func(c *call) { c.ChangeText(beforeNUL, "payload") },
 	}, {
-		What: "ack takes the number of partitions for the last partition.",
-		Core: true,
+		What:   "ack takes the number of partitions for the last partition.",
+		Breaks: "EB-13",
 		Around: func(e *model.Event) perform {
 			return func(c call) (any, error) {
 				if t := placeOf(e, c).topic; t != nil && c.Op == "ack" && c.Number("partition") == int64(len(t.Partitions)) {
@@ -65,20 +65,20 @@ var arguments = []fault{
 			}
 		},
 	},
-	{What: "The constructor accepts a capacity of 1,001.", Core: true, Rules: func(r *rules) { r.Capacity.Max++ }},
-	{What: "Offsets have only 32 bits.", Core: true, Rules: func(r *rules) { r.Offset.Max = math.MaxInt32 }},
-	{What: "Groups are found without regard to case.", Core: true, Hears: func(c *call) { c.ChangeText(strings.ToLower, "group") }},
+	{What: "The constructor accepts a capacity of 1,001.", Breaks: "EB-01", Rules: func(r *rules) { r.Capacity.Max++ }},
+	{What: "Offsets have only 32 bits.", Breaks: "EB-13", Rules: func(r *rules) { r.Offset.Max = math.MaxInt32 }},
+	{What: "Groups are found without regard to case.", Breaks: "EB-20", Hears: func(c *call) { c.ChangeText(strings.ToLower, "group") }},
 	{
-		What:  "The pattern for names ignores case, so it accepts the Kelvin sign.",
-		Core:  true,
-		Rules: func(r *rules) { r.Identifier = regexp.MustCompile(`(?i)^[a-z0-9_-]{1,64}$`).MatchString },
+		What:   "The pattern for names ignores case, so it accepts the Kelvin sign.",
+		Breaks: "EB-20",
+		Rules:  func(r *rules) { r.Identifier = regexp.MustCompile(`(?i)^[a-z0-9_-]{1,64}$`).MatchString },
 	}, {
 		What:   "A payload of 1,024 bytes is refused.",
-		Core:   true,
+		Breaks: "EB-21",
 		Around: faults.Refuses(func(_ *model.Event, c call) bool { return len(c.Text("payload")) == 1024 }, "publish"),
 	}, {
-		What: "retry returns false for an unknown member before it validates the numbers.",
-		Core: true,
+		What:   "retry returns false for an unknown member before it validates the numbers.",
+		Breaks: "EB-04",
 		Around: faults.InsteadOfError(false, func(e *model.Event, c call) bool {
 			return isAbsentMember(e, c) && correct.Identifier(c.Text("member"))
 		}, "retry"),

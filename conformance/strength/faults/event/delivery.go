@@ -11,8 +11,8 @@ import (
 // poll, ack and retry.
 var deliveries = []fault{
 	{
-		What: "poll starts after the last partition of the previous poll.",
-		Core: true,
+		What:   "poll starts after the last partition of the previous poll.",
+		Breaks: "EB-12",
 		Rules: func(r *rules) {
 			next := map[*group]int{}
 			r.Reserve = func(t *topic, g *group, member string, limit int64) []int {
@@ -28,16 +28,16 @@ var deliveries = []fault{
 			}
 		},
 	}, {
-		What: "poll returns at most 32 records.",
-		Core: true,
+		What:   "poll returns at most 32 records.",
+		Breaks: "EB-12",
 		Rules: func(r *rules) {
 			r.Reserve = func(t *topic, g *group, member string, limit int64) []int {
 				return correct.Reserve(t, g, member, min(32, limit))
 			}
 		},
 	}, {
-		What: "poll skips partition 32 if partition 0 has a delivery: the set has 32 bits.",
-		Core: true,
+		What:   "poll skips partition 32 if partition 0 has a delivery: the set has 32 bits.",
+		Breaks: "EB-12",
 		Rules: func(r *rules) {
 			r.Reserve = func(t *topic, g *group, member string, limit int64) []int {
 				return slices.DeleteFunc(correct.Reserve(t, g, member, limit), func(p int) bool {
@@ -46,15 +46,15 @@ var deliveries = []fault{
 			}
 		},
 	}, {
-		What: "poll puts more records in flight than it returns.",
-		Core: true,
+		What:   "poll puts more records in flight than it returns.",
+		Breaks: "EB-12",
 		Around: faults.After(func(e *model.Event, c call, result any) any {
 			_, _ = faults.Do(e, c.With("max_records", int64(64)))
 			return result
 		}, "poll"),
 	}, {
-		What: "poll returns the next record of a partition that has a delivery.",
-		Core: true,
+		What:   "poll returns the next record of a partition that has a delivery.",
+		Breaks: "EB-12",
 		Around: faults.Before(func(e *model.Event, c call) {
 			at := placeOf(e, c)
 			if at.group == nil {
@@ -69,32 +69,32 @@ var deliveries = []fault{
 			}
 		}, "poll"),
 	}, {
-		What: "ack compares members without regard to case.",
-		Core: true,
+		What:   "ack compares members without regard to case.",
+		Breaks: "EB-20",
 		Rules: func(r *rules) {
 			r.MayAck = func(c cursor, member string, offset int64) bool {
 				return strings.EqualFold(c.Holder(), member) && c.InFlight == offset
 			}
 		},
 	}, {
-		What:  "ack accepts every offset up to the delivery.",
-		Core:  true,
-		Rules: func(r *rules) { r.MayAck = upToTheDelivery },
+		What:   "ack accepts every offset up to the delivery.",
+		Breaks: "EB-13",
+		Rules:  func(r *rules) { r.MayAck = upToTheDelivery },
 	}, {
-		What:  "retry accepts every offset up to the delivery.",
-		Core:  true,
-		Rules: func(r *rules) { r.MayRetry = upToTheDelivery },
+		What:   "retry accepts every offset up to the delivery.",
+		Breaks: "EB-13",
+		Rules:  func(r *rules) { r.MayRetry = upToTheDelivery },
 	}, {
-		What: "ack also accepts the offset after the delivery, as in Kafka.",
-		Core: true,
+		What:   "ack also accepts the offset after the delivery, as in Kafka.",
+		Breaks: "EB-13",
 		Rules: func(r *rules) {
 			r.MayAck = func(c cursor, member string, offset int64) bool {
 				return c.Holder() == member && c.InFlight != model.NoDelivery && (offset == c.InFlight || offset == c.InFlight+1)
 			}
 		},
 	}, {
-		What: "ack accepts the next record without a poll.",
-		Core: true,
+		What:   "ack accepts the next record without a poll.",
+		Breaks: "EB-13",
 		Around: faults.Before(func(e *model.Event, c call) {
 			at := placeOf(e, c)
 			if at.cursor == nil || at.cursor.Owner != c.Text("member") || c.Number("offset") != at.cursor.Committed {
@@ -105,16 +105,16 @@ var deliveries = []fault{
 			}
 		}, "ack"),
 	}, {
-		What: "A second ack returns true.",
-		Core: true,
+		What:   "A second ack returns true.",
+		Breaks: "EB-13",
 		Around: faults.After(func(e *model.Event, c call, result any) any {
 			at := placeOf(e, c)
 			isOwner := at.cursor != nil && at.cursor.Owner == c.Text("member")
 			return result == true || (isOwner && c.Number("offset") < at.cursor.Committed)
 		}, "ack"),
 	}, {
-		What: "An ack of a wrong offset ends the delivery.",
-		Core: true,
+		What:   "An ack of a wrong offset ends the delivery.",
+		Breaks: "EB-13",
 		Around: faults.After(func(e *model.Event, c call, result any) any {
 			if at := placeOf(e, c); at.cursor != nil && at.cursor.Owner == c.Text("member") {
 				at.cursor.InFlight = model.NoDelivery
@@ -122,16 +122,16 @@ var deliveries = []fault{
 			return result
 		}, "ack"),
 	}, {
-		What: "retry returns true without a delivery.",
-		Core: true,
+		What:   "retry returns true without a delivery.",
+		Breaks: "EB-13",
 		Around: faults.After(func(e *model.Event, c call, result any) any {
 			at := placeOf(e, c)
 			isOwner := at.cursor != nil && at.cursor.Owner == c.Text("member")
 			return result == true || (isOwner && at.cursor.InFlight == model.NoDelivery)
 		}, "retry"),
 	}, {
-		What: "retry moves the group back to the earliest record.",
-		Core: true,
+		What:   "retry moves the group back to the earliest record.",
+		Breaks: "EB-13",
 		Around: faults.After(func(e *model.Event, c call, result any) any {
 			if at := placeOf(e, c); result == true {
 				at.cursor.Committed = correct.Start(at.log)
@@ -139,8 +139,8 @@ var deliveries = []fault{
 			return result
 		}, "retry"),
 	}, {
-		What: "The 100th retry skips the record.",
-		Core: true,
+		What:   "The 100th retry skips the record.",
+		Breaks: "EB-13",
 		Around: func(e *model.Event) perform {
 			retries := map[*cursor]int{}
 			return faults.After(func(e *model.Event, c call, result any) any {
@@ -153,30 +153,30 @@ var deliveries = []fault{
 			}, "retry")(e)
 		},
 	}, {
-		What: "retry also accepts the offset after the delivery.",
-		Core: true,
+		What:   "retry also accepts the offset after the delivery.",
+		Breaks: "EB-13",
 		Rules: func(r *rules) {
 			r.MayRetry = func(c cursor, member string, offset int64) bool {
 				return correct.MayRetry(c, member, offset) || (offset > 0 && correct.MayRetry(c, member, offset-1))
 			}
 		},
 	}, {
-		What: "retry finds no delivery above partition 31: the set has 32 bits.",
-		Core: true,
+		What:   "retry finds no delivery above partition 31: the set has 32 bits.",
+		Breaks: "EB-13",
 		Around: faults.After(func(_ *model.Event, c call, result any) any {
 			return result == true && c.Number("partition") < 32
 		}, "retry"),
 	}, {
-		What: "Each member of the group can retry a delivery.",
-		Core: true,
+		What:   "Each member of the group can retry a delivery.",
+		Breaks: "EB-13",
 		Around: faults.Before(func(e *model.Event, c call) {
 			if cursor := placeOf(e, c).cursor; cursor != nil && isMember(e, c) && cursor.InFlight == c.Number("offset") {
 				c.Args["member"] = cursor.Owner
 			}
 		}, "retry"),
 	}, {
-		What: "An ack by another member of the group ends the delivery.",
-		Core: true,
+		What:   "An ack by another member of the group ends the delivery.",
+		Breaks: "EB-13",
 		Around: faults.After(func(e *model.Event, c call, result any) any {
 			if cursor := placeOf(e, c).cursor; cursor != nil && isMember(e, c) && cursor.Owner != c.Text("member") {
 				cursor.InFlight = model.NoDelivery
@@ -184,8 +184,8 @@ var deliveries = []fault{
 			return result
 		}, "ack"),
 	}, {
-		What: "poll also takes records from the partitions of other members.",
-		Core: true,
+		What:   "poll also takes records from the partitions of other members.",
+		Breaks: "EB-12",
 		Rules: func(r *rules) {
 			r.Reserve = func(t *topic, g *group, member string, limit int64) []int {
 				all := *g

@@ -10,8 +10,8 @@ import (
 // Handles of a consumer that remember more than the names (EB-18).
 var handles = []fault{
 	{
-		What: "A consumer whose member did not exist at first never finds the member.",
-		Core: true,
+		What:   "A consumer whose member did not exist at first never finds the member.",
+		Breaks: "EB-12",
 		Around: func(e *model.Event) perform {
 			absent := map[names]bool{}
 			return func(c call) (any, error) {
@@ -25,8 +25,8 @@ var handles = []fault{
 			}
 		},
 	}, {
-		What: "A consumer still polls its old partitions after its member left.",
-		Core: true,
+		What:   "A consumer still polls its old partitions after its member left.",
+		Breaks: "EB-06",
 		Around: func(e *model.Event) perform {
 			owned := map[names]*group{}
 			return func(c call) (any, error) {
@@ -52,8 +52,8 @@ var handles = []fault{
 			}
 		},
 	}, {
-		What: "Consumers are the same if their joined names are equal: a, bc and ab, c.",
-		Core: true,
+		What:   "Consumers are the same if their joined names are equal: a, bc and ab, c.",
+		Breaks: "EB-06",
 		Around: func(e *model.Event) perform {
 			first := map[string]names{}
 			return func(c call) (any, error) {

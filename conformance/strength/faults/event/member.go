@@ -12,20 +12,20 @@ import (
 
 // The order of members, their partitions, and what a join or a leave changes.
 var members = []fault{
-	{What: "Members are sorted by numbers in their names: m2 comes before m10.", Core: true, Rules: sorting(byNumber)},
+	{What: "Members are sorted by numbers in their names: m2 comes before m10.", Breaks: "EB-08", Rules: sorting(byNumber)},
 	{
-		What: "Members are sorted without regard to case.",
-		Core: true,
+		What:   "Members are sorted without regard to case.",
+		Breaks: "EB-08",
 		Rules: sorting(func(a, b string) int {
 			return cmp.Or(strings.Compare(strings.ToLower(a), strings.ToLower(b)), strings.Compare(a, b))
 		}),
 	}, {
-		What:  "Members are sorted by the length of their names.",
-		Core:  true,
-		Rules: sorting(func(a, b string) int { return cmp.Or(cmp.Compare(len(a), len(b)), strings.Compare(a, b)) }),
+		What:   "Members are sorted by the length of their names.",
+		Breaks: "EB-08",
+		Rules:  sorting(func(a, b string) int { return cmp.Or(cmp.Compare(len(a), len(b)), strings.Compare(a, b)) }),
 	}, {
-		What: "Only the first 32 members get partitions.",
-		Core: true,
+		What:   "Only the first 32 members get partitions.",
+		Breaks: "EB-08",
 		Rules: func(r *rules) {
 			r.Assign = func(g *group) []string {
 				first := *g
@@ -34,8 +34,8 @@ var members = []fault{
 			}
 		},
 	}, {
-		What: "A new owner starts at the earliest record of the partition.",
-		Core: true,
+		What:   "A new owner starts at the earliest record of the partition.",
+		Breaks: "EB-10",
 		Rules: func(r *rules) {
 			r.HandOver = func(before cursor, owner string, l *log) cursor {
 				after := correct.HandOver(before, owner, l)
@@ -47,11 +47,11 @@ var members = []fault{
 		},
 	}, {
 		What:   "A member that leaves and joins again still has its delivery.",
-		Core:   true,
+		Breaks: "EB-10",
 		Around: keepingDeliveries,
 	}, {
-		What: "A second join of a member cancels the deliveries of the others.",
-		Core: true,
+		What:   "A second join of a member cancels the deliveries of the others.",
+		Breaks: "EB-09",
 		Around: faults.Before(func(e *model.Event, c call) {
 			if isMember(e, c) {
 				cursors := placeOf(e, c).group.Cursors
@@ -63,8 +63,8 @@ var members = []fault{
 			}
 		}, "join"),
 	}, {
-		What: "A member that leaves a group leaves all groups of the topic.",
-		Core: true,
+		What:   "A member that leaves a group leaves all groups of the topic.",
+		Breaks: "EB-06",
 		Around: faults.After(func(e *model.Event, c call, result any) any {
 			for name := range placeOf(e, c).topic.Groups {
 				if result == true {
@@ -74,8 +74,8 @@ var members = []fault{
 			return result
 		}, "leave"),
 	}, {
-		What: "A member that leaves a group leaves the group with this name in all topics.",
-		Core: true,
+		What:   "A member that leaves a group leaves the group with this name in all topics.",
+		Breaks: "EB-06",
 		Around: faults.After(func(e *model.Event, c call, result any) any {
 			for name := range e.Topics {
 				if result == true {
@@ -85,8 +85,8 @@ var members = []fault{
 			return result
 		}, "leave"),
 	}, {
-		What: "A change of the members cancels all deliveries of the group.",
-		Core: true,
+		What:   "A change of the members cancels all deliveries of the group.",
+		Breaks: "EB-10",
 		Rules: func(r *rules) {
 			r.HandOver = func(before cursor, owner string, l *log) cursor {
 				before.Owner = ""
@@ -94,8 +94,8 @@ var members = []fault{
 			}
 		},
 	}, {
-		What: "A leave cancels only the deliveries of the member that leaves.",
-		Core: true,
+		What:   "A leave cancels only the deliveries of the member that leaves.",
+		Breaks: "EB-10",
 		Around: func(e *model.Event) perform {
 			return func(c call) (any, error) {
 				e.Rules.HandOver = func(before cursor, owner string, l *log) cursor {
@@ -108,16 +108,16 @@ var members = []fault{
 			}
 		},
 	}, {
-		What: "A join with a wrong member still adds a member.",
-		Core: true,
+		What:   "A join with a wrong member still adds a member.",
+		Breaks: "EB-04",
 		Around: faults.AfterError(func(e *model.Event, c call) {
 			if placeOf(e, c).group != nil {
 				_, _ = faults.Do(e, c.With("member", "zz"))
 			}
 		}, "join"),
 	}, {
-		What: "A member that leaves still counts towards the limit of 64.",
-		Core: true,
+		What:   "A member that leaves still counts towards the limit of 64.",
+		Breaks: "EB-08",
 		Around: func(e *model.Event) perform {
 			joins := map[*group]int{} // after the join that created the group
 			return faults.Refuses(func(e *model.Event, c call) bool {

@@ -10,19 +10,19 @@ import (
 
 // Topics, the room in their partitions, and the groups that read them.
 var topics = []fault{
-	{What: "A publish that fails creates the topic.", Core: true, Around: faults.AfterError(makeTopic, "publish")},
-	{What: "ack creates the group.", Core: true, Around: faults.Before(makeGroup, "ack")},
-	{What: "retry creates the group.", Core: true, Around: faults.Before(makeGroup, "retry")},
-	{What: "leave creates the group.", Core: true, Around: faults.Before(makeGroup, "leave")},
+	{What: "A publish that fails creates the topic.", Breaks: "EB-04", Around: faults.AfterError(makeTopic, "publish")},
+	{What: "ack creates the group.", Breaks: "EB-06", Around: faults.Before(makeGroup, "ack")},
+	{What: "retry creates the group.", Breaks: "EB-06", Around: faults.Before(makeGroup, "retry")},
+	{What: "leave creates the group.", Breaks: "EB-06", Around: faults.Before(makeGroup, "leave")},
 	{
-		What: "A join with a wrong member creates the group.",
-		Core: true,
+		What:   "A join with a wrong member creates the group.",
+		Breaks: "EB-04",
 		Around: faults.AfterError(func(e *model.Event, c call) {
 			makeGroup(e, c.With("member", "m"))
 		}, "join"),
 	}, {
-		What: "A second create empties the topic.",
-		Core: true,
+		What:   "A second create empties the topic.",
+		Breaks: "EB-02",
 		Around: func(e *model.Event) perform {
 			return func(c call) (any, error) {
 				old := placeOf(e, c).topic
@@ -34,8 +34,8 @@ var topics = []fault{
 			}
 		},
 	}, {
-		What: "A second create adds partitions.",
-		Core: true,
+		What:   "A second create adds partitions.",
+		Breaks: "EB-02",
 		Around: faults.After(func(e *model.Event, c call, result any) any {
 			t := placeOf(e, c).topic
 			more := newLogs(max(0, int(c.Number("partition_count"))-len(t.Partitions)))
@@ -59,8 +59,8 @@ var topics = []fault{
 			return isAbsentGroup(e, c) && len(placeOf(e, c).topic.Groups) >= 128
 		}, "join"),
 	}, {
-		What: "After the first wrap of the ring buffer, poll returns the payload of the oldest record.",
-		Core: true,
+		What:   "After the first wrap of the ring buffer, poll returns the payload of the oldest record.",
+		Breaks: "EB-12",
 		Around: faults.After(func(e *model.Event, c call, result any) any {
 			for _, record := range result.([]any) {
 				fields := record.(map[string]any)
@@ -71,16 +71,16 @@ var topics = []fault{
 			return result
 		}, "poll"),
 	}, {
-		What: "A new group starts at the same offset in all partitions.",
-		Core: true,
+		What:   "A new group starts at the same offset in all partitions.",
+		Breaks: "EB-07",
 		Around: afterFirstJoin(func(at place) {
 			for p := range at.group.Cursors {
 				at.group.Cursors[p].Committed = at.group.Cursors[0].Committed
 			}
 		}),
 	}, {
-		What: "Only the first 64 groups hold back records.",
-		Core: true,
+		What:   "Only the first 64 groups hold back records.",
+		Breaks: "EB-14",
 		Rules: func(r *rules) {
 			r.Removable = func(t *topic, p int, offset int64) bool {
 				names := slices.Sorted(maps.Keys(t.Groups))
@@ -90,8 +90,8 @@ var topics = []fault{
 			}
 		},
 	}, {
-		What: "A publish that fails uses an offset.",
-		Core: true,
+		What:   "A publish that fails uses an offset.",
+		Breaks: "EB-04",
 		Around: faults.AfterError(func(e *model.Event, c call) {
 			if l := placeOf(e, c).log; l != nil {
 				l.Next++
@@ -99,17 +99,17 @@ var topics = []fault{
 		}, "publish"),
 	}, {
 		What:   "A partition retains at most 999 records.",
-		Core:   true,
+		Breaks: "EB-05",
 		Around: faults.Before(func(e *model.Event, _ call) { e.Capacity = min(e.Capacity, 999) }, "publish"),
 	}, {
-		What: "A broker with 32 topics refuses a second create.",
-		Core: true,
+		What:   "A broker with 32 topics refuses a second create.",
+		Breaks: "EB-02",
 		Around: faults.Refuses(func(e *model.Event, c call) bool {
 			return len(e.Topics) == 32 && placeOf(e, c).topic != nil
 		}, "create"),
 	}, {
-		What: "The limit of 128 groups is for all topics together.",
-		Core: true,
+		What:   "The limit of 128 groups is for all topics together.",
+		Breaks: "EB-06",
 		Around: faults.Refuses(func(e *model.Event, c call) bool {
 			groups := 0
 			for _, t := range e.Topics {
@@ -118,8 +118,8 @@ var topics = []fault{
 			return isAbsentGroup(e, c) && groups >= 128
 		}, "join"),
 	}, {
-		What: "Groups without members hold back no record.",
-		Core: true,
+		What:   "Groups without members hold back no record.",
+		Breaks: "EB-14",
 		Rules: func(r *rules) {
 			r.Removable = func(t *topic, p int, offset int64) bool {
 				for _, g := range t.Groups {
@@ -131,8 +131,8 @@ var topics = []fault{
 			}
 		},
 	}, {
-		What: "Groups are the same if topic, hyphen and group give the same text.",
-		Core: true,
+		What:   "Groups are the same if topic, hyphen and group give the same text.",
+		Breaks: "EB-06",
 		Around: func(e *model.Event) perform {
 			groups := map[string]*group{}
 			return func(c call) (any, error) {

@@ -8,16 +8,16 @@ import (
 // poll, ack and nack.
 var deliveries = []fault{
 	{
-		What: "poll skips a delivery in flight.",
-		Core: true,
+		What:   "poll skips a delivery in flight.",
+		Breaks: "MB-05",
 		Around: faults.Before(func(m *model.Message, c call) {
 			if g := groupOf(m, c); g != nil && g.InFlight && g.Offset+1 < int64(len(m.Topics[c.Text("topic")].Log)) {
 				*g = correct.Acked(*g)
 			}
 		}, "poll"),
 	}, {
-		What: "A second poll of a delivery returns attempt 1.",
-		Core: true,
+		What:   "A second poll of a delivery returns attempt 1.",
+		Breaks: "MB-05",
 		Around: func(m *model.Message) perform {
 			return func(c call) (any, error) {
 				g := groupOf(m, c)
@@ -30,16 +30,16 @@ var deliveries = []fault{
 			}
 		},
 	}, {
-		What: "poll starts again after the last message.",
-		Core: true,
+		What:   "poll starts again after the last message.",
+		Breaks: "MB-04",
 		Around: faults.Before(func(m *model.Message, c call) {
 			if g := groupOf(m, c); g != nil && g.Offset == int64(len(m.Topics[c.Text("topic")].Log)) {
 				g.Offset = 0
 			}
 		}, "poll"),
 	}, {
-		What: "A poll without a message counts as an attempt.",
-		Core: true,
+		What:   "A poll without a message counts as an attempt.",
+		Breaks: "MB-04",
 		Around: after(func(_ *model.Message, g *group, _ call, result any) any {
 			if result == nil {
 				g.Attempts++
@@ -51,22 +51,22 @@ var deliveries = []fault{
 		Around: faults.Refuses(func(m *model.Message, c call) bool { return c.Number("attempt") > m.MaxAttempts }, "ack", "nack"),
 	},
 	{What: "nack refuses an unknown group.", Around: faults.Refuses(isAbsentGroup, "nack")},
-	{What: "ack accepts earlier attempts.", Core: true, Rules: acking(isEarlierAttempt)},
-	{What: "nack accepts earlier attempts.", Core: true, Rules: nacking(isEarlierAttempt)},
-	{What: "nack works twice.", Core: true, Rules: nacking(isKnown)},
+	{What: "ack accepts earlier attempts.", Breaks: "MB-06", Rules: acking(isEarlierAttempt)},
+	{What: "nack accepts earlier attempts.", Breaks: "MB-07", Rules: nacking(isEarlierAttempt)},
+	{What: "nack works twice.", Breaks: "MB-07", Rules: nacking(isKnown)},
 	{
-		What: "ack accepts earlier offsets.",
-		Core: true,
+		What:   "ack accepts earlier offsets.",
+		Breaks: "MB-06",
 		Rules: acking(func(g group, offset, attempt int64) bool {
 			return g.InFlight && g.Attempts == attempt && offset <= g.Offset
 		}),
 	}, {
-		What:  "nack ignores the offset.",
-		Core:  true,
-		Rules: nacking(func(g group, _, attempt int64) bool { return g.InFlight && g.Attempts == attempt }),
+		What:   "nack ignores the offset.",
+		Breaks: "MB-07",
+		Rules:  nacking(func(g group, _, attempt int64) bool { return g.InFlight && g.Attempts == attempt }),
 	}, {
-		What: "ack delivers the next message without a poll.",
-		Core: true,
+		What:   "ack delivers the next message without a poll.",
+		Breaks: "MB-06",
 		Around: after(func(m *model.Message, g *group, c call, result any) any {
 			if result == true && g.Offset < int64(len(m.Topics[c.Text("topic")].Log)) {
 				*g = correct.Polled(*g)
@@ -74,8 +74,8 @@ var deliveries = []fault{
 			return result
 		}, "ack"),
 	}, {
-		What: "nack starts the next attempt without a poll.",
-		Core: true,
+		What:   "nack starts the next attempt without a poll.",
+		Breaks: "MB-07",
 		Rules: func(r *rules) {
 			r.Nacked = func(g group) group {
 				g.Attempts++
@@ -83,8 +83,8 @@ var deliveries = []fault{
 			}
 		},
 	}, {
-		What: "nack moves the group back to the first message.",
-		Core: true,
+		What:   "nack moves the group back to the first message.",
+		Breaks: "MB-07",
 		Rules: func(r *rules) {
 			r.Nacked = func(g group) group {
 				g.Offset = 0
@@ -93,26 +93,26 @@ var deliveries = []fault{
 		},
 	}, {
 		What:   "ack moves all groups of the topic.",
-		Core:   true,
+		Breaks: "MB-09",
 		Around: inOtherGroups("ack", func(mine, other *group) { *other = group{Offset: mine.Offset} }),
 	}, {
-		What: "nack counts in all groups that are at the same message.",
-		Core: true,
+		What:   "nack counts in all groups that are at the same message.",
+		Breaks: "MB-09",
 		Around: inOtherGroups("nack", func(mine, other *group) {
 			if mine.Offset == other.Offset {
 				other.Attempts = mine.Attempts
 			}
 		}),
 	}, {
-		What: "ack accepts later attempts.",
-		Core: true,
+		What:   "ack accepts later attempts.",
+		Breaks: "MB-06",
 		Rules: acking(func(g group, offset, attempt int64) bool {
 			return g.InFlight && g.Offset == offset && attempt >= g.Attempts
 		}),
 	}, {
-		What:  "ack compares offsets by identity, which works up to 256 in Python.",
-		Core:  true,
-		Rules: acking(func(g group, offset, attempt int64) bool { return correct.MayAck(g, offset, attempt) && offset <= 256 }),
+		What:   "ack compares offsets by identity, which works up to 256 in Python.",
+		Breaks: "MB-06",
+		Rules:  acking(func(g group, offset, attempt int64) bool { return correct.MayAck(g, offset, attempt) && offset <= 256 }),
 	},
 }
 

@@ -54,8 +54,8 @@ var topics = []fault{
 	{What: "The constructor refuses a max_payload of 0.", Rules: func(r *rules) { r.MaxPayload.Min = 1 }},
 	{What: "The constructor refuses a max_payload of 1.", Hears: faults.Refuse("max_payload", 1)},
 	{What: "The constructor refuses a max_payload of 1 MiB.", Rules: func(r *rules) { r.MaxPayload.Max = 1<<20 - 1 }},
-	{What: "Offsets have only 53 bits, as in JavaScript.", Core: true, Rules: func(r *rules) { r.Offset.Max = 1 << 53 }},
-	{What: "Payloads are trimmed.", Core: true, Hears: func(c *call) { c.ChangeText(strings.TrimSpace, "payload") }},
+	{What: "Offsets have only 53 bits, as in JavaScript.", Breaks: "MB-11", Rules: func(r *rules) { r.Offset.Max = 1 << 53 }},
+	{What: "Payloads are trimmed.", Breaks: "MB-03", Hears: func(c *call) { c.ChangeText(strings.TrimSpace, "payload") }},
 	{What: "Names have the event broker's limits.", Rules: func(r *rules) { r.Identifier = model.IsIdentifier }},
 	{What: "Without max_payload, a payload has at most 1,024 bytes.", Hears: faults.Default("max_payload", 1024)},
 	{What: "Without max_payload, a payload of 1 MiB is refused.", Hears: faults.Default("max_payload", 1<<20-1)},
@@ -65,8 +65,8 @@ var topics = []fault{
 			r.Identifier = func(name string) bool { return correct.Identifier(name) && len(name) < 249 }
 		},
 	}, {
-		What: "Names of 64 bytes are refused.",
-		Core: true,
+		What:   "Names of 64 bytes are refused.",
+		Breaks: "MB-02",
 		Rules: func(r *rules) {
 			r.Identifier = func(name string) bool { return correct.Identifier(name) && len(name) < 64 }
 		},
@@ -83,8 +83,8 @@ var topics = []fault{
 			}
 		}, "create_topic"),
 	}, {
-		What: "A new group skips messages that all other groups have acknowledged.",
-		Core: true,
+		What:   "A new group skips messages that all other groups have acknowledged.",
+		Breaks: "MB-04",
 		Around: faults.Before(func(m *model.Message, c call) {
 			if topic := m.Topics[c.Text("topic")]; isAbsentGroup(m, c) && len(topic.Groups) > 0 {
 				slowest := int64(math.MaxInt64)
@@ -105,8 +105,8 @@ var topics = []fault{
 			}
 		}, "poll"),
 	}, {
-		What: "Payloads lose their NULs.",
-		Core: true,
+		What:   "Payloads lose their NULs.",
+		Breaks: "MB-03",
 		Hears: func(c *call) {
 			c.ChangeText(func(s string) string { return strings.ReplaceAll(s, "\x00", "") }, "payload")
 		},

@@ -9,8 +9,8 @@ import (
 
 // Dead letters, redeliver and discard.
 var deadLetters = []fault{
-	{What: "The third failure also drops the next message.", Core: true, Rules: givingUpAt(3, func(d *delivery) { d.Cursor.Next = min(d.Cursor.Next+1, d.Topic.End()) })},
-	{What: "The tenth failure drops the whole backlog.", Core: true, Rules: givingUpAt(10, func(d *delivery) { d.Cursor.Next = d.Topic.End() })},
+	{What: "The third failure also drops the next message.", Breaks: "PS-06", Rules: givingUpAt(3, func(d *delivery) { d.Cursor.Next = min(d.Cursor.Next+1, d.Topic.End()) })},
+	{What: "The tenth failure drops the whole backlog.", Breaks: "PS-06", Rules: givingUpAt(10, func(d *delivery) { d.Cursor.Next = d.Topic.End() })},
 	{
 		What:  "A subscription has at most 10 dead letters.",
 		Rules: parkingIf(func(d *delivery) bool { return len(d.Cursor.Parked) < 10 }),

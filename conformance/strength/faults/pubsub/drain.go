@@ -14,16 +14,16 @@ var drains = []fault{
 	{What: "Lanes deliver nothing.", Rules: func(r *rules) { r.Topics = noneWith("lanes") }},
 	{What: "A pool delivers nothing.", Rules: func(r *rules) { r.Topics = noneWith("pool") }},
 	{
-		What: "A drain sorts topics by name.",
-		Core: true,
+		What:   "A drain sorts topics by name.",
+		Breaks: "PS-05",
 		Rules: func(r *rules) {
 			r.Topics = func(p *model.PubSub) iter.Seq[*topic] {
 				return slices.Values(slices.SortedFunc(correct.Topics(p), func(a, b *topic) int { return cmp.Compare(a.Name, b.Name) }))
 			}
 		},
 	}, {
-		What: "A drain ends when a handler has created a topic.",
-		Core: true,
+		What:   "A drain ends when a handler has created a topic.",
+		Breaks: "PS-05",
 		Rules: func(r *rules) {
 			r.Topics = func(p *model.PubSub) iter.Seq[*topic] {
 				return func(yield func(*topic) bool) {
@@ -46,8 +46,8 @@ var drains = []fault{
 			}
 		},
 	}, {
-		What: "A drain also serves subscriptions that were made while it was in their topic.",
-		Core: true,
+		What:   "A drain also serves subscriptions that were made while it was in their topic.",
+		Breaks: "PS-05",
 		Rules: func(r *rules) {
 			r.Cursors = func(t *topic) iter.Seq[*cursor] {
 				return func(yield func(*cursor) bool) {
@@ -87,8 +87,8 @@ var drains = []fault{
 			r.MayServe = func(c *cursor) bool { return correct.MayServe(c) && known[c] }
 		},
 	}, {
-		What: "Empty payloads are not delivered.",
-		Core: true,
+		What:   "Empty payloads are not delivered.",
+		Breaks: "PS-05",
 		Around: faults.Before(func(p *model.PubSub, _ call) {
 			for _, t := range p.Topics {
 				for c := range correct.Cursors(t) {
@@ -151,8 +151,8 @@ var drains = []fault{
 			}
 		},
 	}, {
-		What: "A drain leaves the topic after a handler that unsubscribes itself.",
-		Core: true,
+		What:   "A drain leaves the topic after a handler that unsubscribes itself.",
+		Breaks: "PS-05",
 		Rules: func(r *rules) {
 			left := false
 			r.GoesOn = func(d *delivery, end model.PubSubEnd) bool {
@@ -162,8 +162,8 @@ var drains = []fault{
 			r.Cursors = until(&left)
 		},
 	}, {
-		What: "An exception of a handler ends the drain.",
-		Core: true,
+		What:   "An exception of a handler ends the drain.",
+		Breaks: "PS-06",
 		Rules: func(r *rules) {
 			thrown := false
 			r.Outcome = func(ret any) model.PubSubOutcome {
@@ -179,16 +179,16 @@ var drains = []fault{
 			}
 		},
 	}, {
-		What:  "A drain still serves a subscription that a handler has ended before its turn.",
-		Core:  true,
-		Rules: stayingIf(func(c *cursor) bool { return !c.Busy }),
+		What:   "A drain still serves a subscription that a handler has ended before its turn.",
+		Breaks: "PS-08",
+		Rules:  stayingIf(func(c *cursor) bool { return !c.Busy }),
 	}, {
-		What:  "A turn goes on after the handler has unsubscribed itself.",
-		Core:  true,
-		Rules: stayingIf(func(c *cursor) bool { return c.Busy }),
+		What:   "A turn goes on after the handler has unsubscribed itself.",
+		Breaks: "PS-08",
+		Rules:  stayingIf(func(c *cursor) bool { return c.Busy }),
 	}, {
-		What: "A turn has at most 256 messages.",
-		Core: true,
+		What:   "A turn has at most 256 messages.",
+		Breaks: "PS-05",
 		Rules: func(r *rules) {
 			calls := 0
 			r.MayServe = func(c *cursor) bool {

@@ -20,12 +20,12 @@ var AtTheEdge = breakable.Break([]fault{
 			r.GoesOn = func(d *delivery, end model.PubSubEnd) bool { return correct.GoesOn(d, end) && end != model.ByParking }
 		},
 	}, {
-		What:  "The third failure ends the subscription.",
-		Core:  true,
-		Rules: givingUpAt(3, func(d *delivery) { correct.Disconnect(d.Topic, d.Cursor) }),
+		What:   "The third failure ends the subscription.",
+		Breaks: "PS-06",
+		Rules:  givingUpAt(3, func(d *delivery) { correct.Disconnect(d.Topic, d.Cursor) }),
 	}, {
-		What: "Every handler gets the name of the first topic.",
-		Core: true,
+		What:   "Every handler gets the name of the first topic.",
+		Breaks: "PS-03",
 		Around: faults.After(func(p *model.PubSub, _ call, result any) any {
 			for _, t := range p.Topics[min(1, len(p.Topics)):] {
 				for name, calls := range t.Calls {

@@ -21,12 +21,12 @@ var options = []fault{
 	{What: "create_topic refuses a retain of 0.", Rules: func(r *rules) { r.Retain.Min = 1 }},
 	{What: "create_topic refuses the largest retain.", Rules: func(r *rules) { r.Retain.Max-- }},
 	{What: "A member of a group can have a filter.", Rules: func(r *rules) { r.FilterInGroup = true }},
-	{What: "Topics are found without regard to case.", Core: true, Hears: func(c *call) { c.ChangeText(strings.ToLower, "topic") }},
-	{What: "Subscriptions are found without regard to case.", Core: true, Hears: func(c *call) { c.ChangeText(strings.ToLower, "name") }},
+	{What: "Topics are found without regard to case.", Breaks: "PS-01", Hears: func(c *call) { c.ChangeText(strings.ToLower, "topic") }},
+	{What: "Subscriptions are found without regard to case.", Breaks: "PS-02", Hears: func(c *call) { c.ChangeText(strings.ToLower, "name") }},
 	{What: "Groups are found without regard to case.", Hears: func(c *call) { c.ChangeText(strings.ToLower, "group") }},
 	{What: "The option dispatcher ignores case.", Hears: func(c *call) { c.ChangeText(strings.ToLower, "dispatcher") }},
 	{What: "The option policy ignores case.", Hears: func(c *call) { c.ChangeText(strings.ToLower, "policy") }},
-	{What: "Payloads are trimmed.", Core: true, Hears: func(c *call) { c.ChangeText(strings.TrimSpace, "payload") }},
+	{What: "Payloads are trimmed.", Breaks: "PS-03", Hears: func(c *call) { c.ChangeText(strings.TrimSpace, "payload") }},
 	{What: "Names have the event broker's limits.", Rules: func(r *rules) { r.Identifier = model.IsIdentifier }},
 	{What: "Without max_payload, a payload has at most 1,024 bytes.", Hears: faults.Default("max_payload", 1024)},
 	{What: "Without max_payload, a payload of 1 MiB is refused.", Hears: faults.Default("max_payload", 1<<20-1)},
@@ -36,8 +36,8 @@ var options = []fault{
 			r.Identifier = func(name string) bool { return correct.Identifier(name) && len(name) < 249 }
 		},
 	}, {
-		What: "Names of 64 bytes are refused.",
-		Core: true,
+		What:   "Names of 64 bytes are refused.",
+		Breaks: "PS-01",
 		Rules: func(r *rules) {
 			r.Identifier = func(name string) bool { return correct.Identifier(name) && len(name) < 64 }
 		},
@@ -60,8 +60,8 @@ var options = []fault{
 			return topicOf(p, c) == nil && correct.Identifier(c.Text("topic"))
 		}, "publish"),
 	}, {
-		What: "Payloads lose their NULs.",
-		Core: true,
+		What:   "Payloads lose their NULs.",
+		Breaks: "PS-03",
 		Hears: func(c *call) {
 			c.ChangeText(func(s string) string { return strings.ReplaceAll(s, "\x00", "") }, "payload")
 		},

@@ -8,8 +8,8 @@ import (
 // What happens after a handler or a filter has returned.
 var outcomes = []fault{
 	{
-		What: "A failed message holds back all subscriptions of the topic.",
-		Core: true,
+		What:   "A failed message holds back all subscriptions of the topic.",
+		Breaks: "PS-06",
 		Rules: func(r *rules) {
 			r.Waits = func(t *topic, c *cursor) bool {
 				for _, s := range t.Subscriptions {
@@ -21,8 +21,8 @@ var outcomes = []fault{
 			}
 		},
 	}, {
-		What: "A subscription skips a message that its own handler published.",
-		Core: true,
+		What:   "A subscription skips a message that its own handler published.",
+		Breaks: "PS-05",
 		Rules: func(r *rules) {
 			before := map[*cursor]int64{}
 			r.Waits = func(t *topic, c *cursor) bool { before[c] = t.End(); return correct.Waits(t, c) }
@@ -66,14 +66,14 @@ var outcomes = []fault{
 			}
 		},
 	}, {
-		What: "A message is given up at its second failure.",
-		Core: true,
+		What:   "A message is given up at its second failure.",
+		Breaks: "PS-06",
 		Rules: func(r *rules) {
 			r.GivesUp = func(d *delivery, limit int64) bool { return correct.GivesUp(d, min(2, limit)) }
 		},
 	}, {
-		What: "After a failure, the other subscriptions get the message again, too.",
-		Core: true,
+		What:   "After a failure, the other subscriptions get the message again, too.",
+		Breaks: "PS-06",
 		Rules: func(r *rules) {
 			r.Miss = func(d *delivery) {
 				correct.Miss(d)
@@ -83,8 +83,8 @@ var outcomes = []fault{
 			}
 		},
 	}, {
-		What: "An exception of a handler ends its subscription.",
-		Core: true,
+		What:   "An exception of a handler ends its subscription.",
+		Breaks: "PS-06",
 		Rules: func(r *rules) {
 			thrown := false
 			r.Outcome = func(ret any) model.PubSubOutcome {
@@ -175,18 +175,18 @@ var seeks = []fault{
 			return !is64 && isAbsent(p, c)
 		}, "seek"),
 	}, {
-		What:  "seek always moves to the first message.",
-		Core:  true,
-		Rules: seeking(func(c *cursor, _ int64) { correct.Seek(c, 0) }),
+		What:   "seek always moves to the first message.",
+		Breaks: "PS-09",
+		Rules:  seeking(func(c *cursor, _ int64) { correct.Seek(c, 0) }),
 	}, {
-		What: "A failure after a seek loses the message.",
-		Core: true,
+		What:   "A failure after a seek loses the message.",
+		Breaks: "PS-06",
 		Rules: func(r *rules) {
 			r.GivesUp = func(d *delivery, limit int64) bool { return d.Seeks > 0 || correct.GivesUp(d, limit) }
 		},
 	}, {
-		What: "seek stops at the offset where the subscription began.",
-		Core: true,
+		What:   "seek stops at the offset where the subscription began.",
+		Breaks: "PS-09",
 		Around: func(p *model.PubSub) perform {
 			starts := map[*cursor]int64{}
 			return faults.After(func(p *model.PubSub, c call, result any) any {

@@ -26,8 +26,8 @@ var topics = []fault{
 			return result
 		}, "create_topic"),
 	}, {
-		What: "A publish to an unknown topic creates it.",
-		Core: true,
+		What:   "A publish to an unknown topic creates it.",
+		Breaks: "PS-01",
 		Around: faults.After(func(p *model.PubSub, c call, result any) any {
 			_, _ = faults.Do(p, c.As("create_topic"))
 			return result
@@ -51,8 +51,8 @@ var subscriptions = []fault{
 			}
 		}),
 	}, {
-		What: "A new subscription has the place of the old one with this name in the order.",
-		Core: true,
+		What:   "A new subscription has the place of the old one with this name in the order.",
+		Breaks: "PS-05",
 		Around: func(p *model.PubSub) perform {
 			first := map[string]int{}
 			return faults.After(func(p *model.PubSub, c call, result any) any {
@@ -67,15 +67,15 @@ var subscriptions = []fault{
 			}, "subscribe")(p)
 		},
 	}, {
-		What: "A topic has at most 32 subscriptions.",
-		Core: true,
+		What:   "A topic has at most 32 subscriptions.",
+		Breaks: "PS-02",
 		Around: faults.Refuses(func(p *model.PubSub, c call) bool {
 			t := topicOf(p, c)
 			return t != nil && len(t.Subscriptions) >= 32
 		}, "subscribe"),
 	}, {
-		What: "unsubscribe ends the subscriptions with this name in all topics.",
-		Core: true,
+		What:   "unsubscribe ends the subscriptions with this name in all topics.",
+		Breaks: "PS-08",
 		Around: faults.After(func(p *model.PubSub, c call, result any) any {
 			for _, t := range p.Topics {
 				if result == true {
@@ -106,15 +106,15 @@ var subscriptions = []fault{
 		},
 	}, {
 		What:   "A new subscription has the handler of the old one with this name.",
-		Core:   true,
+		Breaks: "PS-10",
 		Around: inheriting(func(s, old *subscription) { s.Handler = old.Handler }),
 	}, {
 		What:   "unsubscribe refuses an unknown topic.",
-		Core:   true,
+		Breaks: "PS-08",
 		Around: faults.Refuses(func(p *model.PubSub, c call) bool { return topicOf(p, c) == nil }, "unsubscribe"),
 	}, {
-		What: "unsubscribe moves the last subscription into the free place.",
-		Core: true,
+		What:   "unsubscribe moves the last subscription into the free place.",
+		Breaks: "PS-05",
 		Around: faults.Before(func(p *model.PubSub, c call) {
 			if s := subscriptionOf(p, c); s != nil {
 				list := topicOf(p, c).Subscriptions
