@@ -193,7 +193,7 @@ cases:
       - {call: [calls_of, t, A], returns: [[0, x, 1]]}
 
   - id: pubsub-drain-goes-on-after-a-handler-creates-a-topic
-    spec: [PS-05]
+    spec: [PS-05, PS-03]
     why: a new topic does not break the drain's loop over the topics
     new: []
     steps:
@@ -223,7 +223,7 @@ cases:
       - {call: [calls_of, u, B], returns: [[0, x, 1]]}
 
   - id: pubsub-drain-leaves-a-subscription-made-on-the-same-topic
-    spec: [PS-05, PS-02]
+    spec: [PS-05, PS-02, PS-03]
     why: a drain only serves subscriptions that existed when it reached the topic
     new: []
     steps:

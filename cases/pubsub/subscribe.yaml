@@ -246,7 +246,7 @@ cases:
       - {call: [dead_letters, t, A], returns: [{offset: 1, payload: b, attempts: 2}]}
 
   - id: pubsub-subscribe-again-has-the-new-handler
-    spec: [PS-02, PS-10]
+    spec: [PS-02]
     why: the handler of the old subscription would fail
     new: []
     steps:

@@ -412,7 +412,7 @@ cases:
       - {call: [calls_of, t, A], returns: [[0, m0, 1]]}
 
   - id: pubsub-threads-old-call-does-not-move-a-new-subscription
-    spec: [PS-10, PS-08, PS-02, PS-21]
+    spec: [PS-02, PS-08, PS-21]
     why: the handler of an ended subscription confirms its message, while a new one has the same name
     new: [{dispatcher: lanes}]
     steps:

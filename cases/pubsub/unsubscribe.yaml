@@ -124,7 +124,7 @@ cases:
       - {call: [calls_of, u, B], returns: [[0, b, 1]]}
 
   - id: pubsub-unsubscribe-a-later-one-from-a-handler
-    spec: [PS-08, PS-05]
+    spec: [PS-08, PS-05, PS-03]
     why: if a handler removes a later subscription, the drain must not serve it
     new: []
     steps:
@@ -240,7 +240,7 @@ cases:
       - {call: [offset, t, A], returns: 3}
 
   - id: pubsub-outcome-of-the-old-does-not-move-the-new-of-the-same-name
-    spec: [PS-08, PS-10, PS-04]
+    spec: [PS-02, PS-08, PS-04]
     why: the confirmation of an old subscription must not move a new one with the same name
     new: []
     steps:
@@ -254,7 +254,7 @@ cases:
       - {call: [calls_of, t, A], returns: [[0, a, 1], [0, a, 1], [1, b, 1]]}
 
   - id: pubsub-failure-of-the-old-adds-no-try-to-the-new-of-the-same-name
-    spec: [PS-08, PS-10, PS-07]
+    spec: [PS-02, PS-08, PS-07]
     why: the failure of an old subscription must not count for a new one with the same name
     new: [{max_attempts: 1}]
     steps:
@@ -339,7 +339,7 @@ cases:
       - {call: [drain], returns: 1}
 
   - id: pubsub-handler-replaces-its-own-subscription
-    spec: [PS-10, PS-08, PS-02, PS-21]
+    spec: [PS-02, PS-08, PS-21]
     why: the new subscription begins at the end, and the old one's confirmation does not move it
     new: []
     steps:

@@ -33,6 +33,15 @@ cases:
       - {call: [publish, t, 1, x], returns: 0}
       - {call: [join, t, g, m], returns: [0, 1]}
 
+  - id: create-duplicate-with-a-count-out-of-range-is-invalid
+    spec: [EB-02, EB-04]
+    why: the count is validated before the topic is looked up
+    new: [2]
+    steps:
+      - {call: [create, t, 2], returns: true}
+      - {call: [create, t, 0], raises: invalid_argument}
+      - {call: [create, t, 65], raises: invalid_argument}
+
   - id: create-duplicate-keeps-records
     spec: [EB-02]
     why: a second create must not remove records or restart offsets
@@ -121,6 +130,16 @@ cases:
       - {call: [create, ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_-, 2], returns: true}
       - {call: [join, ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_-, ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_-, ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_-], returns: [0, 1]}
       - {call: [publish, ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_-, 1, x], returns: 0}
+
+  - id: identifier-of-65-characters-is-invalid
+    spec: [EB-20]
+    why: the name of a topic, group or member has at most 64 characters
+    new: [1]
+    steps:
+      - {call: [create, {repeat: t, times: 65}, 1], raises: invalid_argument}
+      - {call: [create, t, 1], returns: true}
+      - {call: [join, t, {repeat: g, times: 65}, m], raises: invalid_argument}
+      - {call: [join, t, g, {repeat: m, times: 65}], raises: invalid_argument}
 
   - id: identifier-that-folds-to-ascii-is-invalid
     spec: [EB-20]

@@ -198,7 +198,6 @@ cases:
       - {call: [create, t, -1], raises: invalid_argument}
       - {call: [create, t, 64], returns: true}
       - {call: [create, t, 3], returns: false}
-      - {call: [create, t, 0], raises: invalid_argument}
       - {call: [join, t, "g\n", m], raises: invalid_argument}
       - {call: [join, T, g, m], raises: invalid_argument}
       - {call: [publish, nope, 0, x], raises: invalid_argument}

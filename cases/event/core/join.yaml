@@ -167,7 +167,7 @@ cases:
       - {call: [join, t, g, a], returns: [0, 1]}
 
   - id: join-again-changes-nothing
-    spec: [EB-09]
+    spec: [EB-09, EB-16]
     why: a second join returns the same partitions
     new: [2]
     steps:
