@@ -77,7 +77,7 @@ cases:
       - {call: [poll, t, g], returns: {topic: t, offset: 1, payload: b, attempt: 1}}
 
   - id: message-ack-between-nack-and-poll-is-false
-    spec: [MB-06, MB-07]
+    spec: [MB-07, MB-06]
     why: nothing is in flight between nack and the next poll
     new: [3]
     steps:
@@ -222,7 +222,7 @@ cases:
       - {call: [poll, t, g], returns: null}
 
   - id: message-ack-then-nack-is-false
-    spec: [MB-06, MB-07]
+    spec: [MB-07, MB-06]
     why: an acknowledged message cannot be rejected
     new: [1]
     steps:

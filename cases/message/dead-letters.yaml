@@ -315,7 +315,7 @@ cases:
       - {call: [ack, t, g, 1, 1], returns: false}
 
   - id: dead-letter-of-two-groups-is-in-both-lists
-    spec: [MB-08, MB-09]
+    spec: [MB-09, MB-08]
     why: a message is a dead letter once in each group, not once in the broker
     new: [1]
     steps:

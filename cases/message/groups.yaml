@@ -147,7 +147,7 @@ cases:
       - {call: [poll, x, x], returns: null}
 
   - id: message-nack-does-not-count-in-other-groups
-    spec: [MB-07, MB-09]
+    spec: [MB-09, MB-07]
     why: each group has its own attempts, even for the same message
     new: [3]
     steps:

@@ -158,7 +158,7 @@ cases:
       - {call: [dead_letters, t, g], returns: [{topic: t, offset: 0, payload: a, attempts: 2}, {topic: t, offset: 1, payload: b, attempts: 2}]}
 
   - id: message-nack-of-one-group-leaves-the-other-in-flight
-    spec: [MB-07, MB-09]
+    spec: [MB-09, MB-07]
     why: nack only ends the delivery of the named group
     new: [3]
     steps:

@@ -2,7 +2,7 @@
 system: pubsub
 cases:
   - id: pubsub-failure-by-false-is-offered-again
-    spec: [PS-06, PS-03]
+    spec: [PS-03, PS-06]
     why: false means that the message failed
     new: []
     steps:
@@ -16,7 +16,7 @@ cases:
       - {call: [calls_of, t, A], returns: [[0, a, 1], [0, a, 2]]}
 
   - id: pubsub-failure-by-exception-is-offered-again
-    spec: [PS-06, PS-03]
+    spec: [PS-03, PS-06]
     why: an exception means that the message failed, and drain does not throw it
     new: []
     steps:

@@ -120,7 +120,7 @@ cases:
       - {call: [publish, t, {repeat: x, times: 1048576}], returns: -1}
 
   - id: pubsub-handler-gets-the-payload-unchanged
-    spec: [PS-01, PS-03, PS-05, PS-21]
+    spec: [PS-03, PS-01, PS-05, PS-21]
     why: a payload may have blanks or be empty, and a name may be long
     new: []
     steps:
@@ -132,7 +132,7 @@ cases:
       - {call: [calls_of, t, {repeat: a, times: 64}], returns: [[0, "", 1], [1, " é€\n", 1]]}
 
   - id: pubsub-payload-keeps-nul-emoji-and-its-length
-    spec: [PS-01, PS-03, PS-21]
+    spec: [PS-03, PS-01, PS-21]
     why: a payload may have any character, and 1,024 bytes
     new: []
     steps:

@@ -434,7 +434,7 @@ cases:
       - {call: [drain], returns: 0}
 
   - id: pubsub-seek-to-messages-that-all-have-confirmed
-    spec: [PS-01, PS-09, PS-21]
+    spec: [PS-09, PS-01, PS-21]
     why: a topic without retain keeps messages that all subscriptions have confirmed
     new: []
     steps:

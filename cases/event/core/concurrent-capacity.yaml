@@ -2,7 +2,7 @@
 system: event
 cases:
   - id: concurrent-ack-frees-the-place-in-the-same-instant
-    spec: [EB-14, EB-15]
+    spec: [EB-15, EB-14]
     why: after an ack has returned, other threads must find the free place
     new: [1]
     before:
@@ -18,7 +18,7 @@ cases:
     check: linearizable
 
   - id: concurrent-acks-of-all-groups-free-the-place-once
-    spec: [EB-14, EB-15]
+    spec: [EB-15, EB-14]
     why: the last ack of a record frees exactly one place
     new: [1]
     before:
@@ -36,7 +36,7 @@ cases:
     check: linearizable
 
   - id: concurrent-poll-of-the-next-record-finds-room
-    spec: [EB-14, EB-15]
+    spec: [EB-15, EB-14]
     why: a thread that gets the next record must also find the room that the ack has made
     new: [2]
     before:

@@ -2,7 +2,7 @@
 system: event
 cases:
   - id: concurrent-polls-reserve-a-record-once
-    spec: [EB-12, EB-15]
+    spec: [EB-15, EB-12]
     why: two polls at the same time must not return the same record
     new: [10]
     before:
@@ -19,7 +19,7 @@ cases:
     check: linearizable
 
   - id: concurrent-poll-reads-all-partitions-at-one-instant
-    spec: [EB-12, EB-15]
+    spec: [EB-15, EB-12]
     why: a poll that returns a later record must also return an earlier one of another partition
     new: [100]
     before:
@@ -35,7 +35,7 @@ cases:
     check: linearizable
 
   - id: concurrent-ack-and-retry-are-never-both-true
-    spec: [EB-13, EB-15]
+    spec: [EB-15, EB-13]
     why: a delivery ends once, with ack or with retry
     new: [10]
     before:

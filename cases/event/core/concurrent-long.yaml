@@ -3,7 +3,7 @@
 system: event
 cases:
   - id: concurrent-last-place-of-many-partitions
-    spec: [EB-05, EB-15]
+    spec: [EB-15, EB-05]
     why: in each partition, only one publisher gets the last free place
     new: [1]
     before:
@@ -16,7 +16,7 @@ cases:
     check: linearizable
 
   - id: concurrent-ack-and-retry-of-many-deliveries
-    spec: [EB-13, EB-14, EB-15]
+    spec: [EB-15, EB-13, EB-14]
     why: each delivery ends once, and a thread that finds it acknowledged also finds its room
     new: [1]
     before:
@@ -32,7 +32,7 @@ cases:
     check: linearizable
 
   - id: concurrent-many-rebalances
-    spec: [EB-08, EB-10, EB-12, EB-15]
+    spec: [EB-15, EB-08, EB-10, EB-12]
     why: each join and each poll sees the members of one instant
     new: [1]
     before:

@@ -2,7 +2,7 @@
 system: event
 cases:
   - id: concurrent-offsets-are-distinct-and-consecutive
-    spec: [EB-05, EB-15]
+    spec: [EB-15, EB-05]
     why: publishers must get different offsets without gaps
     new: [200]
     before:
@@ -16,7 +16,7 @@ cases:
     check: linearizable
 
   - id: concurrent-publish-keeps-to-the-capacity
-    spec: [EB-05, EB-15]
+    spec: [EB-15, EB-05]
     why: only one of two publishers gets the last free place
     new: [2]
     before:
@@ -30,7 +30,7 @@ cases:
     check: linearizable
 
   - id: concurrent-create-is-true-once
-    spec: [EB-02, EB-15]
+    spec: [EB-15, EB-02]
     why: only one of several threads creates the topic, with its number of partitions
     new: [4]
     threads:

@@ -2,7 +2,7 @@
 system: event
 cases:
   - id: concurrent-rebalance-and-poll
-    spec: [EB-08, EB-10, EB-15]
+    spec: [EB-15, EB-08, EB-10]
     why: a poll must not see a mixture of the owners before and after a join
     new: [10]
     before:
@@ -20,7 +20,7 @@ cases:
     check: linearizable
 
   - id: concurrent-rebalance-and-ack
-    spec: [EB-10, EB-13, EB-15]
+    spec: [EB-15, EB-10, EB-13]
     why: an ack during a join succeeds only if the member still owns the partition
     new: [10]
     before:
@@ -37,7 +37,7 @@ cases:
     check: linearizable
 
   - id: concurrent-rebalance-and-retry
-    spec: [EB-10, EB-13, EB-15]
+    spec: [EB-15, EB-10, EB-13]
     why: a retry during a join succeeds only if the member still owns the partition, and the record is delivered once
     new: [10]
     before:
@@ -54,7 +54,7 @@ cases:
     check: linearizable
 
   - id: concurrent-first-joins-make-one-group
-    spec: [EB-06, EB-07, EB-14, EB-15]
+    spec: [EB-15, EB-06, EB-07, EB-14]
     why: two first members share one group, which either holds the record back or starts behind it
     new: [1]
     before:

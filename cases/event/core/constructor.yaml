@@ -23,7 +23,7 @@ cases:
       - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: r0}]}
 
   - id: capacity-counts-each-partition-by-itself
-    spec: [EB-01, EB-05]
+    spec: [EB-05, EB-01]
     why: the capacity is for each partition, not for the topic
     new: [1]
     steps:
@@ -36,7 +36,7 @@ cases:
       - {call: [publish, t, 2, f], returns: -1}
 
   - id: capacity-counts-each-topic-by-itself
-    spec: [EB-01, EB-05]
+    spec: [EB-05, EB-01]
     why: the capacity is for each partition, not for the broker
     new: [1]
     steps:

@@ -2,7 +2,7 @@
 system: event
 cases:
   - id: example-publish-poll-retry-ack
-    spec: [EB-05, EB-12, EB-13]
+    spec: [EB-13, EB-05, EB-12]
     why: retry delivers the same record again, and ack moves the group to the next one
     new: [2]
     steps:
@@ -32,7 +32,7 @@ cases:
       - {call: [ack, orders, billing, b, 1, 0], returns: true}
 
   - id: example-two-groups-read-one-record
-    spec: [EB-05, EB-12, EB-14]
+    spec: [EB-14, EB-05, EB-12]
     why: every group gets the record, which takes room until the last group has acknowledged it
     new: [1]
     steps:

@@ -222,7 +222,7 @@ cases:
       - {call: [ack, t, g, a, 0, 0], returns: true}
 
   - id: group-progress-is-not-shared
-    spec: [EB-11, EB-14, EB-13]
+    spec: [EB-13, EB-11, EB-14]
     why: each group reads at its own pace
     new: [5]
     steps:

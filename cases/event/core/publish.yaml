@@ -91,7 +91,7 @@ cases:
       - {call: [poll, t, g, m, 1], returns: []}
 
   - id: publish-a-delivery-in-flight-still-takes-room
-    spec: [EB-05, EB-14]
+    spec: [EB-14, EB-05]
     why: a record is retained until it is acknowledged
     new: [1]
     steps:
@@ -104,7 +104,7 @@ cases:
       - {call: [publish, t, 0, b], returns: 1}
 
   - id: publish-a-retry-makes-no-room
-    spec: [EB-05, EB-13]
+    spec: [EB-13, EB-05]
     why: retry does not remove the record
     new: [1]
     steps:
@@ -144,7 +144,7 @@ cases:
       - {call: [publish, small, 0, x], returns: 0}
 
   - id: publish-without-groups-fills-up
-    spec: [EB-05, EB-14]
+    spec: [EB-14, EB-05]
     why: without a group, no record is removed
     new: [2]
     steps:

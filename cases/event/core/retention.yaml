@@ -298,7 +298,7 @@ cases:
       - {call: [publish, t, 1, z], returns: 1}
 
   - id: ring-of-5-drifts
-    spec: [EB-05, EB-12]
+    spec: [EB-12, EB-05]
     why: records stay in order after the ring buffer has wrapped
     new: [5]
     steps:

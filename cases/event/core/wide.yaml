@@ -3,7 +3,7 @@
 system: event
 cases:
   - id: wide-partition-31-32-and-33-are-three
-    spec: [EB-05, EB-12]
+    spec: [EB-12, EB-05]
     why: a set of 32 bits would mix up partitions 0 and 32
     new: [2]
     steps:
@@ -268,7 +268,7 @@ cases:
       - {for: i, from: 1, to: 128, each: [{call: [join, t, g$(i), m], returns: [0]}]}
 
   - id: wide-retention-waits-for-128-groups
-    spec: [EB-06, EB-14]
+    spec: [EB-14, EB-06]
     why: the last of 128 acks frees the record, and the groups leave room for members and for the groups of other topics
     new: [1]
     steps:
