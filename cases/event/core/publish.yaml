@@ -173,6 +173,16 @@ cases:
       - {call: [ack, t, g, m, 0, 1], returns: true}
       - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 2, payload: ""}]}
 
+  - id: payload-is-not-trimmed
+    spec: [EB-21]
+    why: blanks at both ends belong to the payload
+    new: [1]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [publish, t, 0, " a "], returns: 0}
+      - {call: [join, t, g, m], returns: [0]}
+      - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: " a "}]}
+
   - id: publish-of-null-to-a-full-partition-is-invalid
     spec: [EB-04, EB-20]
     why: the payload is validated before the room is checked

@@ -72,10 +72,12 @@ func TestTheCoreCatchesExactlyItsFaults(t *testing.T) {
 		t.Skip("slow")
 	}
 	cases := sequentialCases(t)
-	for _, fault := range slices.Concat(all, pubsub.AtTheEdge) {
+	for _, fault := range slices.Concat(all, event.Common, pubsub.AtTheEdge) {
 		t.Run(fault.System+"/"+fault.What, func(t *testing.T) {
 			t.Parallel()
-			i := slices.IndexFunc(cases, func(c corpus.Case) bool { return isCaughtInCore(fault, &c) })
+			i := slices.IndexFunc(cases, func(c corpus.Case) bool {
+				return (fault.Breaks == "" || slices.Contains(c.Spec, fault.Breaks)) && isCaughtInCore(fault, &c)
+			})
 			if fault.Breaks != "" {
 				assert.NotEqual(t, -1, i, "No case of the core that names %s fails with this fault. Add a case, or the clause to a case.", fault.Breaks)
 			} else if i >= 0 {
@@ -143,7 +145,7 @@ func TestImpliedFaults(t *testing.T) {
 	for i := len(faults.Lenient()); i < len(all); i++ { // those before come from a table
 		for j := range all {
 			isEqual := len(caught[i]) == len(caught[j])
-			isComparable := all[i].System == all[j].System && all[i].Breaks == all[j].Breaks && len(caught[j]) > 0
+			isComparable := all[i].System == all[j].System && all[i].Breaks == all[j].Breaks
 			if isComparable && contains(caught[i], caught[j]) && (!isEqual || j < i) {
 				t.Errorf("%s: remove this fault: %s\nBecause this one implies it: %s", all[i].System, all[i].What, all[j].What)
 				break
@@ -165,16 +167,10 @@ func isCaught(fault faults.Broken, c *corpus.Case) bool {
 	return c.System == fault.System && judge(c, fault.New) != nil
 }
 
-// isCaughtInCore reports whether the case fails with only the profile core. If the fault breaks a clause, the case must
-// also name it.
+// isCaughtInCore reports whether the case fails in a run of only the profile core.
 func isCaughtInCore(fault faults.Broken, c *corpus.Case) bool {
-	if c.System != fault.System || c.Profile != profile.Core {
-		return false
-	}
-	if fault.Breaks != "" && !slices.Contains(c.Spec, fault.Breaks) {
-		return false
-	}
-	return runner.JudgeIn(profile.Selection{profile.Core}, c, carryOut(c, fault.New), nil) != nil
+	return c.System == fault.System && c.Profile == profile.Core &&
+		runner.JudgeIn(profile.Selection{profile.Core}, c, carryOut(c, fault.New), nil) != nil
 }
 
 // loadCorpus shares the cases between the tests, because loading takes seconds.

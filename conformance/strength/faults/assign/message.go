@@ -102,6 +102,23 @@ var decoders = []fault{
 		What:   "decode_subscription reads the user data as text.",
 		Breaks: "RA-01",
 		Around: changingUserData(func(data string) any { return wire.Bytes(strings.ToValidUTF8(data, "\ufffd")) }),
+	}, {
+		What:   "decode_subscription returns a repeated topic once.",
+		Breaks: "RA-01",
+		Around: changingTopics(func(topics []any) []any {
+			seen := map[any]bool{}
+			return slices.DeleteFunc(topics, func(topic any) bool {
+				defer func() { seen[topic] = true }()
+				return seen[topic]
+			})
+		}),
+	}, {
+		What:   "decode_subscription sorts the topics.",
+		Breaks: "RA-01",
+		Around: changingTopics(func(topics []any) []any {
+			slices.SortFunc(topics, func(a, b any) int { return strings.Compare(a.(string), b.(string)) })
+			return topics
+		}),
 	},
 }
 
@@ -206,6 +223,14 @@ func changingUserData(change func(string) any) func(*model.Assign) perform {
 		if data, ok := result.(fields)["user_data"].(wire.Bytes); ok {
 			result.(fields)["user_data"] = change(string(data))
 		}
+		return result
+	}, "decode_subscription")
+}
+
+// changingTopics changes the topics of a decoded subscription.
+func changingTopics(change func([]any) []any) func(*model.Assign) perform {
+	return faults.After(func(_ *model.Assign, _ call, result any) any {
+		result.(fields)["topics"] = change(result.(fields)["topics"].([]any))
 		return result
 	}, "decode_subscription")
 }

@@ -162,6 +162,22 @@ var assignments = []fault{
 		What:   "There is one assignment for all topics: each topic goes on with the next member.",
 		Breaks: "RA-04",
 		Around: acrossTopics,
+	}, {
+		What:   "Every member gets partitions of every topic.",
+		Breaks: "RA-04",
+		Rules: func(r *rules) {
+			r.Subscribers = func(_ string, members []member) []member { return slices.Clone(members) }
+		},
+	}, {
+		What:   "The partitions of a member are in descending order.",
+		Breaks: "RA-05",
+		Rules: func(r *rules) {
+			r.Share = func(n, m, i int64) []int64 {
+				share := correct.Share(n, m, i)
+				slices.Reverse(share)
+				return share
+			}
+		},
 	},
 }
 

@@ -82,6 +82,42 @@ var arguments = []fault{
 		Around: faults.InsteadOfError(false, func(e *model.Event, c call) bool {
 			return isAbsentMember(e, c) && correct.Identifier(c.Text("member"))
 		}, "retry"),
+	}, {
+		What:   "The constructor refuses a capacity of 1,000.",
+		Breaks: "EB-01",
+		Rules:  func(r *rules) { r.Capacity.Max-- },
+	}, {
+		What:   "create of an existing topic skips the check of the count.",
+		Breaks: "EB-02",
+		Around: faults.InsteadOfError(false, func(e *model.Event, c call) bool { return placeOf(e, c).topic != nil }, "create"),
+	}, {
+		What:   "leave returns false for an unknown topic.",
+		Breaks: "EB-03",
+		Around: faults.InsteadOfError(false, isAbsentTopic, "leave"),
+	}, {
+		What:   "poll returns nothing for an unknown topic.",
+		Breaks: "EB-03",
+		Around: faults.InsteadOfError([]any{}, isAbsentTopic, "poll"),
+	}, {
+		What:   "A publish to an unknown partition appends to partition 0.",
+		Breaks: "EB-04",
+		Around: faults.AfterError(func(e *model.Event, c call) {
+			_, _ = faults.Do(e, c.With("partition", int64(0)))
+		}, "publish"),
+	}, {
+		What:   "A poll with a wrong limit begins a delivery.",
+		Breaks: "EB-04",
+		Around: faults.AfterError(func(e *model.Event, c call) {
+			_, _ = faults.Do(e, c.With("max_records", int64(1)))
+		}, "poll"),
+	}, {
+		What:   "A retry with a wrong offset fails and ends the delivery.",
+		Breaks: "EB-04",
+		Around: faults.AfterError(func(e *model.Event, c call) {
+			if cursor := placeOf(e, c).cursor; cursor != nil {
+				cursor.InFlight = model.NoDelivery
+			}
+		}, "retry"),
 	},
 }
 

@@ -1,6 +1,7 @@
 package event
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
@@ -198,6 +199,38 @@ var deliveries = []fault{
 				return correct.Reserve(t, &all, member, limit)
 			}
 		},
+	}, {
+		What:   "Partitions without an available record count towards the limit of poll.",
+		Breaks: "EB-12",
+		Rules: func(r *rules) {
+			r.Reserve = func(t *topic, g *group, member string, limit int64) []int {
+				return slices.DeleteFunc(correct.Reserve(t, g, member, limit), func(p int) bool {
+					return len(g.Members) == 1 && int64(p) >= limit
+				})
+			}
+		},
+	}, {
+		What:   "Every record has the name of the first topic.",
+		Breaks: "EB-16",
+		Around: faults.After(func(e *model.Event, _ call, result any) any {
+			for _, record := range result.([]any) {
+				record.(map[string]any)["topic"] = slices.Min(slices.Collect(maps.Keys(e.Topics)))
+			}
+			return result
+		}, "poll"),
+	}, {
+		What:   "poll returns its own records, which the caller overwrites.",
+		Breaks: "EB-16",
+		Around: faults.After(func(e *model.Event, c call, result any) any {
+			for _, record := range result.([]any) {
+				fields := record.(map[string]any)
+				retained := placeOf(e, c).topic.Partitions[fields["partition"].(int64)].Retained
+				if i := slices.IndexFunc(retained, func(r model.EventRecord) bool { return r.Offset == fields["offset"] }); i >= 0 {
+					retained[i].Payload = "overwritten"
+				}
+			}
+			return result
+		}, "poll"),
 	},
 }
 

@@ -3,21 +3,45 @@
 package event
 
 import (
+	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/model"
 	"github.com/eventbroker/eventbroker/conformance/strength/faults"
 )
 
 // All has every fault.
-var All = faults.Model[rules, *model.Event]{
-	System: "event", Correct: model.CorrectEventRules, New: model.NewEventWith,
-}.Break(slices.Concat(
+var All = breakable.Break(slices.Concat(
 	arguments, topics, members, deliveries, batches, handles, workers, handOvers, sends, ids, pauses, histories,
 	arrivals, unsettledRecords, replays, freedIDs, endedDelays, rejects, reasons, findings, inspections,
 ))
 
-var correct = model.CorrectEventRules()
+// Common has mistakes that a report must show under their own clause, although other faults imply them.
+var Common = breakable.Break([]fault{
+	{
+		What:   "Names can have 65 characters.",
+		Breaks: "EB-20",
+		Rules:  func(r *rules) { r.Identifier = regexp.MustCompile(`^[A-Za-z0-9_-]{1,65}$`).MatchString },
+	}, {
+		What:   "Payloads are trimmed.",
+		Breaks: "EB-21",
+		Hears:  func(c *call) { c.ChangeText(strings.TrimSpace, "payload") },
+	}, {
+		What:   "An empty payload is refused.",
+		Breaks: "EB-21",
+		Around: faults.Refuses(func(_ *model.Event, c call) bool { return c.Args["payload"] == "" }, "publish"),
+	}, {
+		What:   "A new group starts at the end of the log.",
+		Breaks: "EB-07",
+		Rules:  func(r *rules) { r.Start = func(l *log) int64 { return l.Next } },
+	},
+})
+
+var (
+	breakable = faults.Model[rules, *model.Event]{System: "event", Correct: model.CorrectEventRules, New: model.NewEventWith}
+	correct   = model.CorrectEventRules()
+)
 
 type (
 	fault   = faults.Fault[rules, *model.Event]
@@ -54,6 +78,10 @@ func placeOf(e *model.Event, c call) place {
 		at.cursor = &at.group.Cursors[p]
 	}
 	return at
+}
+
+func isAbsentTopic(e *model.Event, c call) bool {
+	return correct.Identifier(c.Text("topic")) && placeOf(e, c).topic == nil
 }
 
 func isAbsentGroup(e *model.Event, c call) bool {

@@ -129,6 +129,30 @@ var members = []fault{
 				return joins[g] >= 64
 			}, "join")(e)
 		},
+	}, {
+		What:   "A leave of a name that is not a member cancels the deliveries.",
+		Breaks: "EB-09",
+		Around: faults.Before(func(e *model.Event, c call) {
+			if isAbsentMember(e, c) {
+				cursors := placeOf(e, c).group.Cursors
+				for p := range cursors {
+					cursors[p].InFlight = model.NoDelivery
+				}
+			}
+		}, "leave"),
+	}, {
+		What:   "join returns its own list, which the caller overwrites.",
+		Breaks: "EB-16",
+		Around: func(e *model.Event) perform {
+			return func(c call) (any, error) {
+				isRepeated := c.Op == "join" && isMember(e, c)
+				result, err := faults.Do(e, c)
+				if isRepeated && err == nil {
+					clear(result.([]any))
+				}
+				return result, err
+			}
+		},
 	},
 }
 

@@ -145,6 +145,42 @@ var topics = []fault{
 				return result, err
 			}
 		},
+	}, {
+		What:   "The capacity is for all partitions of a topic together.",
+		Breaks: "EB-05",
+		Around: faults.After(func(e *model.Event, c call, result any) any {
+			retained := 0
+			for _, l := range placeOf(e, c).topic.Partitions {
+				retained += len(l.Retained)
+			}
+			if int64(retained) > e.Capacity {
+				return model.Full
+			}
+			return result
+		}, "publish"),
+	}, {
+		What:   "poll creates the group.",
+		Breaks: "EB-06",
+		Around: faults.Before(makeGroup, "poll"),
+	}, {
+		What:   "The first member of an empty group starts at the earliest record.",
+		Breaks: "EB-11",
+		Rules: func(r *rules) {
+			r.HandOver = func(before cursor, owner string, l *log) cursor {
+				if before.Owner == "" {
+					before.Committed = correct.Start(l)
+				}
+				return correct.HandOver(before, owner, l)
+			}
+		},
+	}, {
+		What:   "A topic without groups removes its oldest record to make room.",
+		Breaks: "EB-14",
+		Around: faults.Before(func(e *model.Event, c call) {
+			if at := placeOf(e, c); at.log != nil && len(at.topic.Groups) == 0 && int64(len(at.log.Retained)) == e.Capacity {
+				at.log.Retained = at.log.Retained[1:]
+			}
+		}, "publish"),
 	},
 }
 

@@ -242,7 +242,12 @@ func (b *broker) deliver(t *topic, s *subscription) bool {
 	}
 	seeks := s.seeks
 	err := b.call(s, offset, t.log[offset])
-	if s.seeks != seeks {
+	if b.fault == seekIsUndone { // lets the next call of the case come before the result
+		b.mu.Unlock()
+		time.Sleep(2 * instant)
+		b.mu.Lock()
+	}
+	if s.seeks != seeks && b.fault != seekIsUndone {
 		return true
 	}
 	s.next = offset

@@ -47,40 +47,53 @@ const (
 	positionHasOnlyAName fault = "The last call of an ended subscription moves a new one with its name."
 	retryIgnoresTheEnd   fault = "A failed message is offered again after unsubscribe."
 	seekMovesAll         fault = "seek moves all subscriptions of the topic."
+	seekIsUndone         fault = "The result of a running call undoes a seek."
 )
+
+// breaking maps a clause to the brokers that break it.
+var breaking = map[string][]design{
+	"PS-01": {{fault: publishCallsHandlers}},
+	"PS-02": {{fault: lanesBeginAtZero}, {fault: positionHasOnlyAName}},
+	"PS-04": {{fault: offsetMovesFirst}, {fault: seekMovesAll}},
+	"PS-08": {{fault: unsubscribeIsLate}, {fault: retryIgnoresTheEnd}},
+	"PS-09": {{fault: seekIsUndone}},
+	"PS-10": {{fault: twoCallsAtATime}},
+	"PS-21": {
+		{fault: handlersHoldTheLock}, {fault: drainWaits}, {fault: nothingIsDelivered}, {fault: oneLane, pool: 1},
+		{fault: lanePerTopic}, {fault: sixteenLanes}, {fault: tasksWaitInThePool, pool: 8},
+		{fault: retriesKeepTheThread, pool: 4}, {fault: failureIsSkipped}, {fault: exceptionEndsTheLane},
+		{fault: unsubscribeWaits}, {fault: publishRaces}, {fault: createRaces}, {fault: subscribeRaces},
+		{fault: payloadsAreSwapped}, {fault: emptyPayloadIsLost}, {fault: repeatsAreSkipped},
+	},
+}
 
 func TestRightBrokersPass(t *testing.T) {
 	for _, d := range []design{{}, {pool: 2}, {publishWakes: true}, {pool: 2, publishWakes: true}} {
-		for _, o := range run(t, d).Outcomes {
+		for _, o := range run(t, d, "PS-21").Outcomes {
 			assert.Equal(t, runner.Pass, o.Verdict, "%+v: %s: %s %+v", d, o.Case.ID, o.Detail, o.Divergence)
 		}
 	}
 }
 
 func TestTheCoreCatchesEachFault(t *testing.T) {
-	for _, d := range []design{
-		{fault: handlersHoldTheLock}, {fault: publishCallsHandlers}, {fault: drainWaits}, {fault: nothingIsDelivered},
-		{fault: oneLane, pool: 1}, {fault: lanePerTopic}, {fault: sixteenLanes}, {fault: tasksWaitInThePool, pool: 8},
-		{fault: retriesKeepTheThread, pool: 4}, {fault: twoCallsAtATime}, {fault: offsetMovesFirst},
-		{fault: failureIsSkipped}, {fault: exceptionEndsTheLane}, {fault: unsubscribeIsLate}, {fault: unsubscribeWaits},
-		{fault: publishRaces}, {fault: createRaces}, {fault: subscribeRaces}, {fault: payloadsAreSwapped},
-		{fault: emptyPayloadIsLost}, {fault: repeatsAreSkipped}, {fault: lanesBeginAtZero},
-		{fault: positionHasOnlyAName}, {fault: retryIgnoresTheEnd}, {fault: seekMovesAll},
-	} {
-		outcomes := run(t, d).Outcomes
-		i := slices.IndexFunc(outcomes, runner.Outcome.Red)
-		if assert.NotEqual(t, -1, i, "No case of the core fails with this fault: %s", d.fault) {
-			t.Log(d.fault, outcomes[i].Case.ID, outcomes[i].Verdict, outcomes[i].Detail)
+	for clause, designs := range breaking {
+		for _, d := range designs {
+			outcomes := run(t, d, clause).Outcomes
+			i := slices.IndexFunc(outcomes, runner.Outcome.Red)
+			if assert.NotEqual(t, -1, i, "No case of the core that names %s fails with this fault: %s", clause, d.fault) {
+				t.Log(d.fault, outcomes[i].Case.ID, outcomes[i].Verdict, outcomes[i].Detail)
+			}
 		}
 	}
 }
 
-// run runs the core's cases with threads, up to the first failure.
-func run(t *testing.T, d design) (report runner.Report) {
+// run runs the core's cases with threads that name the clause, up to the first failure.
+func run(t *testing.T, d design, clause string) (report runner.Report) {
 	t.Helper()
 	selected, err := threadCases()
 	require.NoError(t, err)
-	require.NotEmpty(t, selected)
+	selected, err = corpus.Select(selected, []string{clause})
+	require.NoError(t, err)
 	s := runner.Surface{
 		Profiles: profile.Selection{profile.Core},
 		Start:    func(context.Context) (runner.Adapter, error) { return inProcess{d}, nil },

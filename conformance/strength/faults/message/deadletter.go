@@ -68,5 +68,9 @@ var deadLetters = []fault{
 				mine.DeadLetters = mine.DeadLetters[:n-1]
 			}
 		}),
+	}, {
+		What:   "The group moves past a dead letter and the next message.",
+		Breaks: "MB-08",
+		Rules:  func(r *rules) { r.Parked = func(g group) group { return correct.Parked(correct.Parked(g)) } },
 	},
 }

@@ -110,5 +110,12 @@ var topics = []fault{
 		Hears: func(c *call) {
 			c.ChangeText(func(s string) string { return strings.ReplaceAll(s, "\x00", "") }, "payload")
 		},
+	}, {
+		What:   "The log is full with 1,024 messages.",
+		Breaks: "MB-03",
+		Around: faults.Refuses(func(m *model.Message, c call) bool {
+			topic := m.Topics[c.Text("topic")]
+			return topic != nil && len(topic.Log) >= 1024
+		}, "publish"),
 	},
 }

@@ -1,6 +1,8 @@
 package pubsub
 
 import (
+	"slices"
+
 	"github.com/eventbroker/eventbroker/conformance/kit/model"
 	"github.com/eventbroker/eventbroker/conformance/strength/faults"
 )
@@ -98,6 +100,30 @@ var outcomes = []fault{
 				}
 			}
 		},
+	}, {
+		What:   "A handler that returns false confirms its message.",
+		Breaks: "PS-03",
+		Rules:  confirming(false),
+	}, {
+		What:   "A handler that throws confirms its message.",
+		Breaks: "PS-03",
+		Rules:  confirming("throw"),
+	}, {
+		What:   "A handler cannot call create_topic.",
+		Breaks: "PS-03",
+		Around: faults.Refuses(isInHandler, "create_topic"),
+	}, {
+		What:   "A handler cannot call subscribe.",
+		Breaks: "PS-03",
+		Around: faults.Refuses(isInHandler, "subscribe"),
+	}, {
+		What:   "A handler cannot call unsubscribe.",
+		Breaks: "PS-03",
+		Around: faults.Refuses(isInHandler, "unsubscribe"),
+	}, {
+		What:   "A drain also counts failed calls.",
+		Breaks: "PS-05",
+		Rules:  func(r *rules) { r.Counts = func(*delivery, model.PubSubEnd) bool { return true } },
 	},
 }
 
@@ -204,4 +230,17 @@ var seeks = []fault{
 
 func seeking(seek func(*cursor, int64)) func(*rules) {
 	return func(r *rules) { r.Seek = seek }
+}
+
+// confirming makes another result of a handler confirm the message.
+func confirming(wrong any) func(*rules) {
+	return func(r *rules) {
+		r.Outcome = func(ret any) model.PubSubOutcome { return correct.Outcome(ret == true || ret == wrong) }
+	}
+}
+
+func isInHandler(p *model.PubSub, _ call) bool {
+	return slices.ContainsFunc(p.Topics, func(t *topic) bool {
+		return slices.ContainsFunc(t.Subscriptions, func(s *subscription) bool { return s.Cursor.Busy })
+	})
 }

@@ -32,6 +32,15 @@ var topics = []fault{
 			_, _ = faults.Do(p, c.As("create_topic"))
 			return result
 		}, "publish"),
+	}, {
+		What:   "A second create_topic empties the log.",
+		Breaks: "PS-01",
+		Around: faults.After(func(p *model.PubSub, c call, result any) any {
+			if result == false {
+				topicOf(p, c).Log = nil
+			}
+			return result
+		}, "create_topic"),
 	},
 }
 
@@ -106,7 +115,7 @@ var subscriptions = []fault{
 		},
 	}, {
 		What:   "A new subscription has the handler of the old one with this name.",
-		Breaks: "PS-10",
+		Breaks: "PS-02",
 		Around: inheriting(func(s, old *subscription) { s.Handler = old.Handler }),
 	}, {
 		What:   "unsubscribe refuses an unknown topic.",
@@ -122,6 +131,27 @@ var subscriptions = []fault{
 				list[i], list[last] = list[last], list[i]
 			}
 		}, "unsubscribe"),
+	}, {
+		What:   "A new subscription starts at offset 0.",
+		Breaks: "PS-02",
+		Rules:  func(r *rules) { r.Start = func(*topic) int64 { return 0 } },
+	}, {
+		What:   "subscribe refuses a name that another topic uses.",
+		Breaks: "PS-02",
+		Around: faults.Refuses(func(p *model.PubSub, c call) bool {
+			return slices.ContainsFunc(p.Topics, func(t *topic) bool { return t.Subscription(c.Text("name")) != nil })
+		}, "subscribe"),
+	}, {
+		What:   "offset returns the position of the slowest subscription.",
+		Breaks: "PS-04",
+		Around: faults.After(func(p *model.PubSub, c call, result any) any {
+			if !isAbsent(p, c) {
+				for _, s := range topicOf(p, c).Subscriptions {
+					result = min(result.(int64), s.Cursor.Next)
+				}
+			}
+			return result
+		}, "offset"),
 	},
 }
 
