@@ -17,11 +17,11 @@ var (
 
 // header reads id, why, spec and needs.
 func (r *reader) header(c *Case, fields map[string]*yaml.Node) {
-	c.ID = r.name(fields["id"])
+	c.ID = r.name(fields["id"], "id")
 	if c.ID != "" && !idForm.MatchString(c.ID) {
 		r.fail(fields["id"].Line, "id %q: lower-case letters, digits and single dashes expected", c.ID)
 	}
-	c.Why = r.name(fields["why"])
+	c.Why = r.name(unfold(fields["why"]), "why")
 	c.Spec = r.names(fields["spec"], "spec")
 	for _, clause := range c.Spec {
 		if !clauseForm.MatchString(clause) {
@@ -33,17 +33,24 @@ func (r *reader) header(c *Case, fields map[string]*yaml.Node) {
 	}
 }
 
+// unfold returns a text in block style (> or |) as one line. It returns any other node unchanged.
+func unfold(n *yaml.Node) *yaml.Node {
+	if n.Style&(yaml.FoldedStyle|yaml.LiteralStyle) == 0 {
+		return n
+	}
+	line := *n // an alias may use n as a payload
+	line.Value = strings.Join(strings.Fields(n.Value), " ")
+	return &line
+}
+
 // name reads a string with one line, which must not be empty.
-func (r *reader) name(n *yaml.Node) string {
-	if n.Kind != yaml.ScalarNode {
-		r.fail(n.Line, "string expected, not %s", describe(n))
+func (r *reader) name(n *yaml.Node, what string) string {
+	if n.Kind != yaml.ScalarNode || n.Value == "" || isNull(n) {
+		r.fail(n.Line, "%s needs text, not %s", what, describe(n))
 		return ""
 	}
 	s, _ := r.text(n).(string)
-	switch {
-	case s == "" && n.Style != 0:
-		r.fail(n.Line, "an empty string")
-	case strings.ContainsFunc(s, unicode.IsControl):
+	if strings.ContainsFunc(s, unicode.IsControl) {
 		r.fail(n.Line, "one line without control characters expected, not %s", describe(n))
 	}
 	return s
@@ -54,7 +61,7 @@ func (r *reader) names(n *yaml.Node, what string) []string {
 	var list []string
 	seen := map[string]bool{}
 	for _, item := range r.items(n, what) {
-		name := r.name(item)
+		name := r.name(item, what)
 		if seen[name] {
 			r.fail(item.Line, "%s: %s is there twice", what, name)
 		}

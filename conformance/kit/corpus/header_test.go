@@ -75,3 +75,10 @@ func TestLoad_WrongArgumentsNeedTheFeaturesOfOptions(t *testing.T) {
 		assert.Contains(t, c.Needs, surface.Binary, c.ID)
 	}
 }
+
+func TestReadFile_WhyInBlockStyleIsOneLine(t *testing.T) {
+	for _, style := range []string{">", ">-", "|", "|+"} {
+		file := strings.Replace(validFiles["event"], "a file with one fault", style+"\n      one  two\n\n        three\n", 1)
+		assert.Equal(t, "one two three", read(t, file).Why, style)
+	}
+}

@@ -61,7 +61,7 @@ func (r *reader) loop(n *yaml.Node, outer scope) []*yaml.Node {
 	if !r.required(n, fields, "for", "from", "to", "each") {
 		return nil
 	}
-	name, _ := r.text(fields["for"]).(string)
+	name := r.name(fields["for"], "for")
 	if !variableForm.MatchString(name) {
 		r.fail(fields["for"].Line, "for: a name of small letters expected, not %s", describe(fields["for"]))
 	}

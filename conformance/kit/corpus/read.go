@@ -50,7 +50,7 @@ func (r *reader) document(n *yaml.Node) []Case {
 }
 
 func (r *reader) system(n *yaml.Node) (surface.System, bool) {
-	name := r.name(n)
+	name := r.name(n, "system")
 	i := slices.IndexFunc(surface.Systems, func(s surface.System) bool { return s.Name == name })
 	if i < 0 {
 		r.fail(n.Line, "there is no system %s, but %s", describe(n), strings.Join(surface.SystemNames(), ", "))

@@ -129,6 +129,22 @@ func TestReadFile_Strings(t *testing.T) {
 	}
 }
 
+func TestReadFile_PayloadInBlockStyleIsExact(t *testing.T) {
+	for style, expected := range map[string]string{"|": "a  b\nno\n", "|-": "a  b\nno", "|+": "a  b\nno\n\n", ">": "a  b no\n"} {
+		c := read(t, validFiles["event"]+`      - returns: 0
+        call:
+        - publish
+        - t
+        - 0
+        - `+style+`
+          a  b
+          no
+
+`)
+		assert.Equal(t, expected, c.Steps[1].Call.Args[2], style)
+	}
+}
+
 func TestReadFile_WideIntegers(t *testing.T) {
 	c := read(t, `{system: event, cases: [{id: a, spec: [EB-01], why: b, needs: [wide_integers],
 		new: [-9223372036854775809], new_raises: invalid_argument}]}`)

@@ -51,8 +51,12 @@ cases:
 
 // Values that YAML does not read as the type that the operation takes.
 func TestReadFile_RefusesAnotherType(t *testing.T) {
-	for _, word := range strings.Fields(`0 5 1e3 2001-12-14t21:59:43Z = ~ Null true True FALSE y yes Yes n no NO on off`) {
+	for _, word := range strings.Fields(`0 5 1e3 2001-12-14t21:59:43Z = ~ Null true`) {
 		refusesStep(t, "event", "{call: [publish, t, 0, "+word+"], returns: 0}", "string expected, not "+word+": quote this string")
+	}
+	for word := range strings.FieldsSeq(`True FALSE y yes Yes n no NO on off`) {
+		refusesStep(t, "event", "{call: [publish, t, 0, "+word+"], returns: 0}",
+			"string expected, not "+word+": quote this string, because YAML 1.1 reads it as true or false")
 	}
 	for _, number := range strings.Fields(`0b1 true 2001-01-01 1e3 0.9 1.0 0x10 .inf -0 null 0o10 010 +8 1:30 1_0`) {
 		refusesStep(t, "event", "{call: [poll, t, g, m, "+number+"], returns: []}", "integer expected, not "+number)
@@ -235,8 +239,11 @@ func TestReadFile_RefusesFiles(t *testing.T) {
 		{event, "EB-01", "EB-5", `4: spec: "EB-5" is not the number of a clause`, false},
 		{event, "EB-01", "EB-01, EB-01", "4: spec: EB-01 is there twice", false},
 		{event, "why: a file with one fault\n    ", "", "3: why is missing", false},
-		{event, "a file with one fault", `""`, "5: an empty string", false},
-		{event, "a file with one fault", "", "5: a blank is not a value", false},
+		{event, "a file with one fault", `""`, `5: why needs text, not the string ""`, false},
+		{event, "a file with one fault", "", "5: why needs text, not a blank", false},
+		{event, "a file with one fault", "null", "5: why needs text, not null", false},
+		{event, "a file with one fault", ">", `5: why needs text, not the string ""`, false},
+		{event, "id: one", "id:", "3: id needs text, not a blank", false},
 		{event, "a file with one fault", `"one\ntwo"`, "5: one line without control characters", true},
 
 		{event, "new: [2]\n    ", "", "3: new takes (capacity_per_partition), 0 arguments are given", false},

@@ -163,6 +163,8 @@ func (r *reader) text(n *yaml.Node) any {
 		r.fail(n.Line, "string expected, not %s", describe(n))
 	case errors.Is(err, wire.ErrBlank):
 		r.fail(n.Line, "%s", err)
+	case errors.Is(err, wire.ErrBoolean):
+		r.fail(n.Line, "string expected, not %s: quote this string, because %s", describe(n), err)
 	case err != nil || !ok:
 		r.fail(n.Line, "string expected, not %s: quote this string", describe(n))
 	}

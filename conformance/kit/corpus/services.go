@@ -23,7 +23,7 @@ func (r *reader) note(n *yaml.Node) any {
 		return nil
 	}
 	system, _ := surface.FindSystem("event")
-	op, ok := system.FindAny(r.name(n.Content[0]))
+	op, ok := system.FindAny(r.name(n.Content[0], "the operation"))
 	switch result := n.Content[1]; {
 	case !ok:
 		r.fail(n.Line, "%s has no operation %s", system.Name, describe(n.Content[0]))

@@ -126,7 +126,7 @@ func (r *reader) call(n *yaml.Node, system surface.System) (Call, *surface.Opera
 	if len(nodes) == 0 {
 		return Call{}, nil
 	}
-	name := r.name(nodes[0])
+	name := r.name(nodes[0], "the operation")
 	op, ok := system.FindAny(name)
 	if !ok {
 		r.fail(nodes[0].Line, "%s has no operation %s", system.Name, describe(nodes[0]))
@@ -144,7 +144,7 @@ func (r *reader) call(n *yaml.Node, system surface.System) (Call, *surface.Opera
 }
 
 func (r *reader) kind(n *yaml.Node) string {
-	kind := r.name(n)
+	kind := r.name(n, "the kind of error")
 	if !slices.Contains(surface.AllKinds, kind) {
 		r.fail(n.Line, "there is no kind of error %s, but %s", describe(n), strings.Join(surface.AllKinds, ", "))
 	}
@@ -161,7 +161,7 @@ func (r *reader) concurrent(c *Case, n *yaml.Node, fields map[string]*yaml.Node,
 		return
 	}
 	c.Rounds = r.rounds(fields["rounds"])
-	if c.Check = r.name(fields["check"]); c.Check != Linearizable {
+	if c.Check = r.name(fields["check"], "check"); c.Check != Linearizable {
 		r.fail(fields["check"].Line, "there is no check %s, but %s", describe(fields["check"]), Linearizable)
 	}
 }

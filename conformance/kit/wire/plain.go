@@ -13,6 +13,7 @@ import (
 var (
 	ErrBlank   = errors.New(`a blank is not a value: write null or ""`)
 	ErrNumeral = errors.New("integer expected in plain digits")
+	ErrBoolean = errors.New("YAML 1.1 reads it as true or false")
 	ErrWord    = errors.New("some YAML readers take it for something other than a string")
 )
 
@@ -28,21 +29,25 @@ var (
 	numeral = regexp.MustCompile(`^[-+]?(\.?[0-9][0-9a-fA-FxXoO_.,:+-]*|\.(?i:inf|nan))$`)
 )
 
-// words are the strings that a YAML parser may read as a boolean, as null or as a
-// directive, in upper or lower case.
-var words = []string{"y", "n", "yes", "no", "on", "off", "true", "false", "null", "~", "=", "<<"}
+// Strings that a YAML parser may read as something else, in upper or lower case.
+var (
+	booleans = []string{"y", "n", "yes", "no", "on", "off", "true", "false"}
+	words    = []string{"null", "~", "=", "<<"}
+)
 
 // ParsePlain parses a value without quotes: null, true, false, an integer or a
 // string. Each value has only one spelling.
 func ParsePlain(s string) (any, error) {
-	switch {
+	switch lower := strings.ToLower(s); {
 	case s == "":
 		return nil, ErrBlank
 	case s == "null":
 		return nil, nil
 	case s == "true" || s == "false":
 		return s == "true", nil
-	case slices.Contains(words, strings.ToLower(s)):
+	case slices.Contains(booleans, lower):
+		return nil, ErrBoolean
+	case slices.Contains(words, lower):
 		return nil, ErrWord
 	case isNumeral(s):
 		return parseInteger(s)

@@ -23,8 +23,9 @@ func TestParsePlain(t *testing.T) {
 
 func TestParsePlain_Refused(t *testing.T) {
 	for expected, list := range map[error][]string{
-		wire.ErrBlank: {""},
-		wire.ErrWord:  {"no", "On", "y", "N", "YES", "off", "True", "FALSE", "Null", "~", "=", "<<"},
+		wire.ErrBlank:   {""},
+		wire.ErrBoolean: {"no", "On", "y", "N", "YES", "off", "True", "FALSE"},
+		wire.ErrWord:    {"Null", "~", "=", "<<"},
 		wire.ErrNumeral: {"010", "00", "0x1F", "0o10", "0b1", "1_0", "1:30", "+8", "-0", "1e3", "1.0", "1.", ".5",
 			"-.5", "1E+3", ".inf", "-.INF", ".nan", "2001-01-01", "9b"},
 	} {
