@@ -33,6 +33,7 @@ func schema() object {
 		})
 		definitions[s.Name+"_case"] = caseOf(s)
 		definitions[s.Name+"_step"] = stepOf(s)
+		definitions[s.Name+"_steps"] = stepsOf(s)
 		definitions[s.Name+"_call"] = callOf(s)
 		for _, op := range s.AllOperations() {
 			for _, p := range slices.Concat(op.Params, op.Options) {
@@ -42,9 +43,11 @@ func schema() object {
 		}
 	}
 	top := closed([]string{"system", "cases"}, object{
-		"system": object{"enum": systems, "description": "The broker that the cases test."},
-		"cases":  object{"type": "array", "minItems": 1, "description": "The cases. Each has a new broker."},
+		"system":  object{"enum": systems, "description": "The broker that the cases test."},
+		"cases":   object{"type": "array", "minItems": 1, "description": "The cases. Each has a new broker."},
+		"$schema": object{"description": "The path or address of this schema, for editors. The kit ignores it."},
 	})
+	top["patternProperties"] = object{"^x-": object{"description": "A place for anchors. The kit ignores it."}}
 	top["$schema"] = "http://json-schema.org/draft-07/schema#"
 	top["title"] = "A file of cases"
 	top["description"] = "Generated from package conformance/kit/surface by: go test ./cases -update"
@@ -453,6 +456,11 @@ func stepOf(s surface.System) object {
 	return step
 }
 
+// stepsOf describes a list of steps. An item can be such a list, too.
+func stepsOf(s surface.System) object {
+	return array(object{"anyOf": list{ref(s.Name + "_step"), ref("loop"), ref(s.Name + "_steps")}}, object{"minItems": 1})
+}
+
 func constructorOf(s surface.System) object {
 	var elements list
 	for _, p := range s.New {
@@ -465,7 +473,7 @@ func constructorOf(s surface.System) object {
 }
 
 func caseOf(s surface.System) object {
-	steps := array(orLoop(ref(s.Name+"_step")), object{"minItems": 1})
+	steps := ref(s.Name + "_steps")
 	calls := array(orLoop(ref(s.Name+"_call")), object{"minItems": 1})
 	required := []string{"id", "spec", "why"}
 	if len(s.New) > 0 {

@@ -38,7 +38,7 @@ func unfold(n *yaml.Node) *yaml.Node {
 	if n.Style&(yaml.FoldedStyle|yaml.LiteralStyle) == 0 {
 		return n
 	}
-	line := *n // an alias may use n as a payload
+	line := *n // aliases share nodes
 	line.Value = strings.Join(strings.Fields(n.Value), " ")
 	return &line
 }

@@ -25,6 +25,10 @@ var (
 	placeholder  = regexp.MustCompile(`\$\([^)]*\)?`)
 )
 
+// numberOrString is the tag of a value that was exactly one $(…) in quotes. It is an integer where an integer is
+// expected, because JSON cannot leave out the quotes.
+const numberOrString = "!number-or-string"
+
 // A scope has the variables of the loops around a node.
 type scope struct {
 	variables map[string]int64
@@ -105,6 +109,9 @@ func (r *reader) substitute(n *yaml.Node, s scope) *yaml.Node {
 	}
 	copied := *n
 	copied.Value = value
+	if n.Style != 0 && value != n.Value && placeholder.FindString(n.Value) == n.Value {
+		copied.Tag = numberOrString
+	}
 	copied.Content = make([]*yaml.Node, 0, len(n.Content))
 	for _, child := range n.Content {
 		if n.Kind == yaml.SequenceNode && isLoop(child) {

@@ -11,11 +11,7 @@ func TestReadFile_LoopsEqualTheirItems(t *testing.T) {
 	schema := compileSchema(t)
 	steps := func(file string) []corpus.Step {
 		assert.NoError(t, schema.Validate(readYAML(t, file)), file)
-		steps := read(t, file).Steps
-		for i := range steps {
-			steps[i].Line = 0
-		}
-		return steps
+		return withoutLines(read(t, file).Steps)
 	}
 	for _, c := range []struct{ system, loop, written string }{
 		{"event", `{for: i, from: 0, to: 1, each: [{call: [publish, t, $(i), x], returns: $(2*i+5)}, {call: [topics], returns: [t$(i)]}]}`,

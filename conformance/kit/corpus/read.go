@@ -11,7 +11,8 @@ import (
 	"gopkg.in/yaml.v3"
 )
 
-// ReadFile reads the cases of one file. The error joins a [*Problem] for each mistake.
+// ReadFile reads the cases of one file: as JSON if its name ends in .json, and otherwise as YAML. The error joins a
+// [*Problem] for each mistake.
 func ReadFile(fsys fs.FS, name string) ([]Case, error) {
 	data, err := readFile(fsys, name)
 	if err != nil {
@@ -33,9 +34,11 @@ func parse(name string, data []byte) ([]Case, error) {
 	return cases, nil
 }
 
+var keysOfFile = []string{"system", "cases"}
+
 func (r *reader) document(n *yaml.Node) []Case {
-	fields := r.fields(n, "system", "cases")
-	if !r.required(n, fields, "system", "cases") {
+	fields := r.fields(r.withoutOtherKeys(n), keysOfFile...)
+	if !r.required(n, fields, keysOfFile...) {
 		return nil
 	}
 	system, ok := r.system(fields["system"])
@@ -47,6 +50,25 @@ func (r *reader) document(n *yaml.Node) []Case {
 		cases = append(cases, r.readCase(node, system))
 	}
 	return cases
+}
+
+// withoutOtherKeys returns the document with only keysOfFile. It ignores the keys x-…, which are a place for anchors,
+// and $schema, which is for editors. Any other key is a problem.
+func (r *reader) withoutOtherKeys(n *yaml.Node) *yaml.Node {
+	if n.Kind != yaml.MappingNode {
+		return n
+	}
+	known := &yaml.Node{Kind: yaml.MappingNode, Line: n.Line}
+	for entry := range slices.Chunk(n.Content, 2) {
+		switch key := entry[0]; {
+		case slices.Contains(keysOfFile, key.Value):
+			known.Content = append(known.Content, entry...)
+		case key.Value != "$schema" && !strings.HasPrefix(key.Value, "x-"):
+			r.fail(key.Line, "unknown key %.40q: there are %s; the kit ignores $schema, and keys that begin with x-",
+				key.Value, strings.Join(keysOfFile, ", "))
+		}
+	}
+	return known
 }
 
 func (r *reader) system(n *yaml.Node) (surface.System, bool) {
@@ -97,7 +119,7 @@ func (r *reader) sequential(c *Case, n *yaml.Node, fields map[string]*yaml.Node,
 	if !r.required(n, fields, "steps") {
 		return
 	}
-	c.Steps = r.steps(fields["steps"], "steps", system)
+	c.Steps = r.appendSteps(nil, fields["steps"], "steps", system)
 	if len(c.Steps) > 0 && !slices.ContainsFunc(c.Steps, returns) {
 		r.fail(n.Line, "no step returns: a broker that always fails would pass")
 	}

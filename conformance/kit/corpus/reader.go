@@ -90,7 +90,7 @@ func describe(n *yaml.Node) string {
 		return "a map"
 	case n.Kind == yaml.SequenceNode:
 		return "a list"
-	case n.Style != 0:
+	case n.Style != 0 && n.Tag != numberOrString:
 		return fmt.Sprintf("the string %.40q", n.Value)
 	case n.Value == "":
 		return "a blank"

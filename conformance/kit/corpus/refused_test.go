@@ -69,6 +69,8 @@ func TestReadFile_RefusesSteps(t *testing.T) {
 	schema := compileSchema(t)
 	for _, tc := range []struct{ system, step, problem string }{
 		{"event", `[publish, t, 0, x]`, `a list is no map of call, returns, raises`},
+		{"event", `[]`, `steps: an empty list`},
+		{"event", `[[{returns: 0}]]`, `call is missing`},
 		{"event", `{returns: 0}`, `call is missing`},
 		{"event", `{call: [publish, t, 0, x]}`, `returns or raises is missing`},
 		{"event", `{call: [publish, t, 0, x], returns: 0, raises: invalid_argument}`, `a step has either returns or raises`},
@@ -181,8 +183,6 @@ func TestReadFile_RefusesStepsThatTheSchemaAccepts(t *testing.T) {
 	for _, tc := range []struct{ system, step, problem string }{
 		{"event", `{call: [join, t, g, m], returns: ["0"]}`, `integer expected, not the string "0"`},
 		{"event", `{call: [poll, t, g, m, 1], returns: [t]}`, `t is no map of topic, partition, offset, payload`},
-		{"event", `{call: [publish, t, 0, &p x], returns: 0}`, `anchor &p`},
-		{"event", `{<<: {returns: 1}, call: [publish, t, 0, x]}`, `merge key <<`},
 		{"event", `{call: [publish, t, 0, !x 1], returns: 0}`, `tag !x`},
 		{"event", `{call: [publish, t, 0, !!str 1], returns: 0}`, `tag !!str`},
 		{"event", `{call: [publish, t, 0, !!binary aGk=], returns: 0}`, `tag !!binary`},
@@ -226,7 +226,8 @@ func TestReadFile_RefusesFiles(t *testing.T) {
 	}{
 		{event, "system: event\n", "", "1: system is missing", false},
 		{event, "event", "events", "1: there is no system events, but event, message, pubsub, assign", false},
-		{event, "cases:", "version: 1\ncases:", `2: unknown key "version"`, false},
+		{event, "cases:", "version: 1\ncases:", `2: unknown key "version": there are system, cases; the kit ignores $schema, and keys that begin with x-`, false},
+		{event, "    why", "    x-a: 1\n    why", `5: unknown key "x-a"`, false},
 		{event, "    why", "    name: one\n    why", `5: unknown key "name"`, false},
 		{event, "id: one\n    ", "", "3: id is missing", false},
 		{event, "id: one", "id: One", `3: id "One": lower-case`, false},
@@ -301,23 +302,14 @@ func TestReadFile_RefusesWhatIsNoFileOfCases(t *testing.T) {
 		"system: event\ncases: []\n":            "2: cases: an empty list",
 		"system: event\ncases:\n  - one\n":      "3: one is no map of id",
 		"system: event\ncases:\n  - id: [one\n": "3: not YAML",
-		"system: event\x01\n":                   " not YAML: control characters are not allowed",
 		"\nsystem: caf\xe9\n":                   " line 2 is not UTF-8: save it as UTF-8",
 		"\xff\xfes\x00y":                        " the text begins as UTF-16, but is damaged",
-		"system: event\ncases:\n\t- id: a\n":    "3: not YAML: a tab indents this line: use spaces",
-		"```yaml\nsystem: event\n```\n":         "1: not YAML: this line is the fence of a Markdown block: remove it",
-		"system: event\ncases: []\n```\n":       "3: not YAML: this line is the fence of a Markdown block: remove it",
-		"cases:\n  - id: a\n\twhy: b\n":         "3: not YAML: a tab indents this line: use spaces",
 		"system:\u00a0event\ncases:\n":          "2: not YAML: mapping values are not allowed in this context; line 1 has a no-break space",
-		"why: a\u2028b\n":                       " a line separator of Unicode",
-		"a: &a [*a]\n":                          "1: anchor &a",
 		"a: " + strings.Repeat("[", 40) + strings.Repeat("]", 40) + "\n":                      "1: nested deeper than 32",
-		"a: " + strings.Repeat("[", 20_000) + "\n":                                            " not YAML: exceeded max depth",
+		"a: " + strings.Repeat("[", 20_000) + "\n":                                            "1: not YAML: exceeded max depth",
 		event + "---\nsystem: event\n":                                                        "9: a file can have only one document",
 		event + "---\n[\n":                                                                    "11: not YAML",
 		event + "    steps:\n      - {call: [publish, t, 0, x], returns: 0}\n":                `9: duplicate key "steps"`,
-		event + "      - &s {call: [publish, t, 0, x], returns: 0}\n      - *s\n":             "9: anchor &s",
-		event + "      - *s\n":                                                                " not YAML: unknown anchor",
 		event + "      - call: [publish, t, 0, x]\n        returns: 0\n        returns: -1\n": `11: duplicate key "returns"`,
 	} {
 		refuses(t, file, problem)

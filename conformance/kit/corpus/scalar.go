@@ -68,10 +68,18 @@ func scalar(n *yaml.Node) (any, error) {
 	return v, err
 }
 
+// scalarAsNumber returns the value of a scalar where an integer is expected.
+func scalarAsNumber(n *yaml.Node) (any, error) {
+	if n.Tag == numberOrString {
+		return wire.ParsePlain(n.Value)
+	}
+	return scalar(n)
+}
+
 // integer reads an integer without quotes.
 func (r *reader) integer(n *yaml.Node) any {
 	if n.Kind == yaml.ScalarNode {
-		switch v, _ := scalar(n); v := v.(type) {
+		switch v, _ := scalarAsNumber(n); v := v.(type) {
 		case int64, *big.Int:
 			return v
 		}
@@ -103,7 +111,7 @@ func (r *reader) anyInteger(n *yaml.Node, t surface.Scalar) any {
 
 // count reads an integer above 0.
 func (r *reader) count(n *yaml.Node) any {
-	v, _ := scalar(n)
+	v, _ := scalarAsNumber(n)
 	if times, ok := v.(int64); ok && times < 1 {
 		r.fail(n.Line, "%s is not above 0", describe(n))
 	}

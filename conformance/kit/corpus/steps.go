@@ -90,10 +90,15 @@ func (r *reader) arguments(line int, of string, nodes []*yaml.Node, params []sur
 	return args
 }
 
-func (r *reader) steps(n *yaml.Node, what string, system surface.System) []Step {
-	var steps []Step
+// appendSteps reads a list of steps. An item that is a list is spliced in, so that an alias can stand for several steps.
+func (r *reader) appendSteps(steps []Step, n *yaml.Node, what string, system surface.System) []Step {
 	for _, node := range r.expand(r.items(n, what)) {
-		steps = append(steps, r.step(node, system))
+		isBareCall := len(node.Content) > 0 && node.Content[0].Kind == yaml.ScalarNode // gets one message, not one for each argument
+		if node.Kind == yaml.SequenceNode && !isBareCall {
+			steps = r.appendSteps(steps, node, what, system)
+		} else {
+			steps = append(steps, r.step(node, system))
+		}
 	}
 	return steps
 }
@@ -154,7 +159,7 @@ func (r *reader) kind(n *yaml.Node) string {
 // concurrent reads the parts of a case with threads.
 func (r *reader) concurrent(c *Case, n *yaml.Node, fields map[string]*yaml.Node, system surface.System) {
 	if before := fields["before"]; before != nil {
-		c.Before = r.steps(before, "before", system)
+		c.Before = r.appendSteps(nil, before, "before", system)
 	}
 	c.Threads = r.threads(fields["threads"], system)
 	if !r.required(n, fields, "rounds", "check") {

@@ -3,128 +3,109 @@ package corpus
 import (
 	"bytes"
 	"errors"
-	"fmt"
 	"io"
-	"regexp"
+	"path"
 	"slices"
-	"strconv"
 	"strings"
+	"unicode"
 
 	"github.com/eventbroker/eventbroker/broker/textfile"
 	"gopkg.in/yaml.v3"
 )
 
-// Limits of a file. They also limit the time for reading it, because there are no aliases.
+// Limits of a file. Together with maxAliased and maxLooped, they limit the time for reading it.
 const (
 	maxFile  = 1 << 20 // bytes
 	maxDepth = 32      // of nested lists and maps; a subscription needs 12
 )
 
-// tree reads the document. It refuses everything that two YAML libraries could read in
-// different ways.
+// tree reads the document. The result has no aliases, merge keys or duplicate keys. It is nil after a problem.
 func (r *reader) tree(data []byte) *yaml.Node {
-	if err := checkBytes(data); err != nil {
+	var root *yaml.Node
+	switch err := textfile.CheckUTF8(data); {
+	case err != nil:
 		r.fail(0, "%s", err)
+	case strings.EqualFold(path.Ext(r.file), ".json"):
+		root = r.jsonTree(data)
+	default:
+		root = r.yamlTree(data)
+	}
+	if len(r.problems) > 0 {
 		return nil
 	}
-	documents := yaml.NewDecoder(bytes.NewReader(data))
+	return root
+}
+
+// yamlTree refuses everything that two YAML libraries could read in different ways.
+func (r *reader) yamlTree(data []byte) *yaml.Node {
+	if !r.checkCharacters(data) {
+		return nil
+	}
+	source := &lineReader{data: data}
+	documents := yaml.NewDecoder(source)
 	var document, second yaml.Node
 	switch err := documents.Decode(&document); {
 	case errors.Is(err, io.EOF):
 		r.fail(1, "the file is empty")
 		return nil
 	case err != nil:
-		r.failYAML(err, data)
+		r.failYAML(err, data[:source.offset])
 		return nil
 	}
 	switch err := documents.Decode(&second); {
 	case err == nil:
 		r.fail(second.Line, "a file can have only one document")
 	case !errors.Is(err, io.EOF):
-		r.failYAML(err, data)
+		r.failYAML(err, data[:source.offset])
 	}
-	r.checkNode(document.Content[0], 1, runeLines(data))
-	if len(r.problems) > 0 {
-		return nil
+	root := document.Content[0]
+	r.checkNode(root, 1, runeLines(data))
+	if len(r.problems) == 0 {
+		r.resolveAliases(root)
 	}
-	return document.Content[0]
+	return root
 }
 
-func checkBytes(data []byte) error {
-	for _, separator := range "\u0085\u2028\u2029" {
-		if bytes.ContainsRune(data, separator) {
-			return errors.New("a line separator of Unicode: write \\u2028")
+// checkNode refuses tags, deep nesting, and what yaml.v3 would misread without an error.
+func (r *reader) checkNode(n *yaml.Node, depth int, lines [][]rune) {
+	text := written(lines, n)
+	if n.Anchor != "" && startsWith(text, "&") {
+		text = text[min(1+len(n.Anchor), len(text)):]
+		if startsWith(text, ":?") { // yaml.v3 reads &a:b as the anchor a of the string ":b"
+			r.fail(n.Line, "%s", anchorAdvice)
+		}
+		for startsWith(text, " \t") {
+			text = text[1:]
 		}
 	}
-	return textfile.CheckUTF8(data)
-}
-
-var (
-	yamlLine = regexp.MustCompile(`^yaml: line (\d+): `)
-
-	// In messages of the parser of yaml.v3, the first line is 0. In those of its scanner it
-	// is 1.
-	yamlParser = regexp.MustCompile(`^did not find expected (node|'-'|key|<|',' or)`)
-
-	tabIndent = regexp.MustCompile(`^[ -]*\t`)
-	fence     = regexp.MustCompile("^ *```")
-	oddSpace  = regexp.MustCompile(`^[ -]*(\w+:)?\x{a0}`)
-)
-
-// failYAML takes the line from the message of yaml.v3.
-func (r *reader) failYAML(err error, data []byte) {
-	text, line := err.Error(), 0
-	if m := yamlLine.FindStringSubmatch(text); m != nil {
-		line, _ = strconv.Atoi(m[1])
-		text = text[len(m[0]):]
-	}
-	if yamlParser.MatchString(text) {
-		line++
-	}
-	lines := bytes.Split(data, []byte("\n"))
-	first := min(max(line, 1), len(lines)) - 1
-	// For a tab after a value, yaml.v3 names the line of the value.
-	i := slices.IndexFunc(lines[first:], tabIndent.Match)
-	if i == 0 || (i > 0 && strings.Contains(text, "a tab character")) {
-		line, text = first+i+1, "a tab indents this line: use spaces"
-	}
-	if fence.Match(lines[first]) {
-		line, text = first+1, "this line is the fence of a Markdown block: remove it"
-	}
-	if i := slices.IndexFunc(lines[:first+1], oddSpace.Match); i >= 0 {
-		text += fmt.Sprintf("; line %d has a no-break space in place of a space", i+1)
-	}
-	r.fail(line, "not YAML: %s", strings.TrimPrefix(text, "yaml: "))
-}
-
-// checkNode refuses anchors, tags, deep nesting and duplicate keys. It does not need to
-// check aliases, because there are no anchors.
-func (r *reader) checkNode(n *yaml.Node, depth int, lines [][]rune) {
+	isFlowMap := n.Kind == yaml.MappingNode && n.Style == yaml.FlowStyle
 	switch {
-	case n.Anchor != "":
-		r.fail(n.Line, "anchor &%.40s: write the value out where *%.40s stands", n.Anchor, n.Anchor)
 	case n.Style&yaml.TaggedStyle != 0:
 		r.fail(n.Line, "tag %.40s: values have no tags", n.Tag)
-	case n.Kind == yaml.ScalarNode && n.Style == 0 && begins(lines, n) == '!':
+	case n.Kind == yaml.ScalarNode && n.Style == 0 && startsWith(text, "!"): // nothing else shows this tag
 		r.fail(n.Line, "tag !: values have no tags")
+	case isFlowMap && startsWith(text, "?") && !startsWith(text[1:], " \t\n"): // yaml.v3 reads [?a] as [{a: null}]
+		r.fail(n.Line, "%s", questionAdvice)
 	case depth > maxDepth:
 		r.fail(n.Line, "nested deeper than %d", maxDepth)
 		return
-	}
-	if n.Kind == yaml.MappingNode {
-		r.checkKeys(n)
 	}
 	for _, child := range n.Content {
 		r.checkNode(child, depth+1, lines)
 	}
 }
 
-// begins returns the first character of a node. Nothing else shows the tag "!" in yaml.v3.
-func begins(lines [][]rune, n *yaml.Node) rune {
+// written returns the text from the beginning of a node to the end of its line.
+func written(lines [][]rune, n *yaml.Node) []rune {
 	if n.Line > len(lines) || n.Column > len(lines[n.Line-1]) {
-		return 0
+		return nil
 	}
-	return lines[n.Line-1][n.Column-1]
+	return lines[n.Line-1][n.Column-1:]
+}
+
+// startsWith reports whether the text starts with any of the characters.
+func startsWith(text []rune, characters string) bool {
+	return len(text) > 0 && strings.ContainsRune(characters, text[0])
 }
 
 // runeLines returns the lines as characters, because yaml.v3 counts columns in characters.
@@ -136,18 +117,27 @@ func runeLines(data []byte) [][]rune {
 	return lines
 }
 
-func (r *reader) checkKeys(mapping *yaml.Node) {
-	seen := map[string]bool{}
-	for i := 0; i < len(mapping.Content); i += 2 {
-		key := mapping.Content[i]
+// checkCharacters reports whether YAML can have all characters of the file without an escape.
+func (r *reader) checkCharacters(data []byte) bool {
+	for i, c := range string(data) {
+		var kind string
 		switch {
-		case key.Kind == yaml.ScalarNode && key.Value == "<<":
-			r.fail(key.Line, "merge key <<: write the values out")
-		case key.Kind == yaml.ScalarNode && seen[key.Value]:
-			r.fail(key.Line, "duplicate key %.40q", key.Value)
-		case key.Kind != yaml.ScalarNode && key.Kind != yaml.AliasNode:
-			r.fail(key.Line, "a key has to be a string")
+		case (' ' <= c && c <= '~') || c == '\n' || c == '\t':
+			continue
+		case slices.Contains([]rune{0x85, 0x2028, 0x2029}, c): // only YAML 1.1 ends a line there
+			kind = "a line separator of Unicode"
+		case unicode.IsControl(c) || c == 0xfffe || c == 0xffff:
+			kind = "a control character"
+		default:
+			continue
 		}
-		seen[key.Value] = true
+		r.fail(lineAt(data, i), `%s: remove it, or write \u%04x in double quotes`, kind, c)
+		return false
 	}
+	return true
+}
+
+// lineAt returns the line of the byte at the offset.
+func lineAt(data []byte, offset int) int {
+	return 1 + bytes.Count(data[:offset], []byte("\n"))
 }
