@@ -60,12 +60,16 @@ func (r *reader) expand(items []*yaml.Node) []*yaml.Node {
 
 // loop returns the items of each round, or nil after a problem. It counts down if to is below from.
 func (r *reader) loop(n *yaml.Node, outer scope) []*yaml.Node {
+	if r.hasGivenUp() { // the number of problems no longer grows, so it could not end the rounds
+		return nil
+	}
 	problems := len(r.problems)
 	fields := r.fields(n, "for", "from", "to", "digits", "each")
 	if !r.required(n, fields, "for", "from", "to", "each") {
 		return nil
 	}
 	name := r.name(fields["for"], "for")
+	r.looped += len(name) // an inner loop reads its name in each round of the outer loop
 	if !variableForm.MatchString(name) {
 		r.fail(fields["for"].Line, "for: a name of small letters expected, not %s", describe(fields["for"]))
 	}

@@ -46,11 +46,14 @@ func (r *reader) fail(line int, format string, args ...any) {
 	if len(r.problems) == maxProblems {
 		format, args = "and so on: there are more problems", nil
 	}
-	if len(r.problems) > maxProblems {
+	if r.hasGivenUp() {
 		return
 	}
 	r.problems = append(r.problems, &Problem{r.file, line, fmt.Sprintf(format, args...)})
 }
+
+// hasGivenUp reports whether further problems are dropped. Then reading on would only cost time and memory.
+func (r *reader) hasGivenUp() bool { return len(r.problems) > maxProblems }
 
 // fields returns the values of a map. An unknown key is a problem.
 func (r *reader) fields(n *yaml.Node, known ...string) map[string]*yaml.Node {

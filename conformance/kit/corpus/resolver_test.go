@@ -101,12 +101,19 @@ func TestReadFile_AliasesStayBounded(t *testing.T) {
 		}
 		return anchors
 	}
+	var keys strings.Builder
+	for i := range 5000 {
+		fmt.Fprintf(&keys, "k%d: 1,", i)
+	}
 	const step, tooMany = "{call: [topics], returns: []}", "the aliases of a file may not add more"
 	for name, tc := range map[string]struct{ anchors, steps, problem string }{
 		"lists":            {levels(25, step, "[%s]"), "*a25", tooMany},
 		"merges":           {levels(25, "{a: 1}", "{a: {<<: [%[2]s]}, b: [%[2]s]}"), "*a25", tooMany},
 		"aliases in loops": {levels(4, step, "[%s]"), "{for: i, from: 0, to: 999999, each: *a4}", "the loops of a file may not be longer"},
 		"loops in aliases": {levels(4, "{for: i, from: 0, to: 9999, each: ["+step+"]}", "[%s]"), "*a4", "the loops of a file may not be longer"},
+		"wrong steps":      {levels(5, "{}", "[%s]"), strings.Repeat("*a5,", 7), "there are more problems"},
+		"long variable":    {"&a " + strings.Repeat("a", 100_000), "{for: i, from: 0, to: 99, each: [{for: *a, from: 0, to: 0, each: [" + step + "]}]}", "the loops of a file may not be longer"},
+		"wrong loops":      {"&a {" + keys.String() + "}", strings.Repeat("{for: i, from: 0, to: 999, each: [{<<: *a, for: j, from: 0, to: 0, each: [a]}]},", 2), "there are more problems"},
 		"repeat":           {levels(4, "{call: [publish, t, 0, {repeat: x, times: 1000000}], returns: 0}", "[%s]"), "*a4", "the strings of a file may not be longer"},
 	} {
 		var before, after runtime.MemStats
@@ -114,7 +121,7 @@ func TestReadFile_AliasesStayBounded(t *testing.T) {
 		_, err := corpus.ReadFile(files("x.yaml", withAnchors(tc.anchors, tc.steps)), "x.yaml")
 		runtime.ReadMemStats(&after)
 		require.ErrorContains(t, err, tc.problem, name)
-		assert.Less(t, after.TotalAlloc-before.TotalAlloc, uint64(250<<20), name)
+		assert.Less(t, after.TotalAlloc-before.TotalAlloc, uint64(100<<20), name)
 	}
 	// Merges of the same keys do not grow.
 	read(t, withAnchors(levels(25, step, "{<<: [%s]}"), "*a25"))

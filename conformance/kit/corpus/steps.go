@@ -93,6 +93,9 @@ func (r *reader) arguments(line int, of string, nodes []*yaml.Node, params []sur
 // appendSteps reads a list of steps. An item that is a list is spliced in, so that an alias can stand for several steps.
 func (r *reader) appendSteps(steps []Step, n *yaml.Node, what string, system surface.System) []Step {
 	for _, node := range r.expand(r.items(n, what)) {
+		if r.hasGivenUp() {
+			break
+		}
 		isBareCall := len(node.Content) > 0 && node.Content[0].Kind == yaml.ScalarNode // gets one message, not one for each argument
 		if node.Kind == yaml.SequenceNode && !isBareCall {
 			steps = r.appendSteps(steps, node, what, system)
