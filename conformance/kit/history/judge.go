@@ -49,9 +49,7 @@ func Judge(h History, limit time.Duration) (Judgement, error) {
 		return Judgement{Illegal, a, op.topic(), h.Ops[i : i+1], nil}, nil
 	}
 	verdict := Linearizable
-	searched := h.withoutRefusals()
-	searched.Ops = slices.DeleteFunc(searched.Ops, Op.readsCalls)
-	for _, topic := range searched.byTopic() {
+	for _, topic := range h.searched() {
 		switch topic.check(topic.Ops, nil, limit) {
 		case porcupine.Illegal:
 			return topic.blame(limit), nil
@@ -63,6 +61,13 @@ func Judge(h History, limit time.Duration) (Judgement, error) {
 		return Judgement{Verdict: Unknown}, nil
 	}
 	return h.judgeDeliveries(), nil
+}
+
+// searched returns the parts of the history for which the search must find an order.
+func (h History) searched() []History {
+	h = h.withoutRefusals()
+	h.Ops = slices.DeleteFunc(h.Ops, Op.readsCalls)
+	return h.byTopic()
 }
 
 // blame explains an illegal history of one topic.

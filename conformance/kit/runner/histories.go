@@ -3,6 +3,7 @@ package runner
 import (
 	"context"
 	"fmt"
+	"sync"
 	"time"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
@@ -13,18 +14,6 @@ import (
 // searchLimit is long enough for a busy machine. A search usually takes ten
 // milliseconds.
 var searchLimit = time.Minute // shorter in a test
-
-// A Tally counts the histories of a concurrent case.
-type Tally struct {
-	Histories int
-	Calls     int // made by threads
-	Overlap   int // calls that began while another one was running
-
-	unknown int
-}
-
-// Share returns the percentage of calls that overlapped.
-func (t Tally) Share() float64 { return 100 * float64(t.Overlap) / float64(max(1, t.Calls)) }
 
 // An Illegal is a history that is not linearizable.
 type Illegal struct {
@@ -42,13 +31,17 @@ func ScriptOf(c *corpus.Case) history.Script {
 	return s
 }
 
-// judgeHistories makes the session's rounds of a concurrent case, each with a new
-// broker. It stops at the first illegal history, or after [MaxTimeouts] searches that took
-// too long. If too few calls overlapped, perhaps because the machine is busy, it
-// makes more rounds; see [Persistence] and [Options.OverlapTime].
+// Persistence limits the rounds of a case in which the threads seldom meet, to this many times the number that the case
+// asks for. A case with few rounds counts as one with [LeastRounds], because on a busy machine, ten short histories in
+// a row may have no overlap.
+const Persistence = 10
+
+// judgeHistories makes the session's rounds of a concurrent case, each with a new broker. It stops at the first illegal
+// history, or after [MaxTimeouts] searches that took too long. If the threads have met too seldom, it goes on.
 func (s *Session) judgeHistories(ctx context.Context, o *Outcome) {
 	o.Histories = &Tally{}
-	if err := ScriptOf(o.Case).Check(); err != nil {
+	script := ScriptOf(o.Case)
+	if err := script.Check(); err != nil {
 		o.Detail = err.Error()
 		return
 	}
@@ -56,25 +49,39 @@ func (s *Session) judgeHistories(ctx context.Context, o *Outcome) {
 	if s.rounds != nil {
 		rounds = s.rounds(o.Case)
 	}
-	most := Persistence * max(o.Case.Rounds, LeastRounds)
-	deadline := time.Now().Add(s.overlapTime)
-	mayGoOn := func(round int) bool { return round < most || time.Now().Before(deadline) }
-	for round := 0; round < rounds || (mayGoOn(round) && o.Histories.apart(rounds)); round++ {
-		if !s.judgeRound(ctx, o, round) {
-			return
+	goal := goalFor(rounds)
+	goal.needsContest = sync.OnceValue(func() bool { return o.Case.IsRandom() || script.MayBeContested() })
+	var extraSince time.Time
+	for round := 0; o.Histories.unknown < MaxTimeouts; round++ {
+		if round == rounds {
+			extraSince = time.Now()
 		}
-		if o.Histories.unknown == MaxTimeouts {
+		if round >= rounds && !s.goesOn(o, goal, time.Since(extraSince)) {
 			break
 		}
+		if !s.judgeRound(ctx, o, round, goal) {
+			return
+		}
 	}
-	if o.Histories.apart(rounds) {
-		s.overlapTime = 0 // otherwise an adapter whose calls never overlap would take that time in every case
+	s.starved = s.starved || o.Histories.Met < goal.least
+	o.Verdict, o.Detail = o.Histories.verdict(goal)
+}
+
+// goesOn reports whether to make another round, after the extra rounds of a case have taken this long.
+func (s *Session) goesOn(o *Outcome, g goal, took time.Duration) bool {
+	hasRounds := o.Histories.Histories < Persistence*max(o.Case.Rounds, LeastRounds)
+	switch met := o.Histories.Met; {
+	case met >= g.wanted, s.starved:
+		return false
+	case s.overlapTime == 0:
+		return hasRounds
+	default:
+		return took < s.overlapTime && (hasRounds || met < g.least)
 	}
-	o.Verdict, o.Detail = o.Histories.verdict(rounds)
 }
 
 // judgeRound makes and checks one history, and reports whether to continue.
-func (s *Session) judgeRound(ctx context.Context, o *Outcome, round int) bool {
+func (s *Session) judgeRound(ctx context.Context, o *Outcome, round int, g goal) bool {
 	script := ScriptOf(o.Case)
 	if s.script != nil {
 		script = s.script(o.Case, round, s.surface.Profiles.Features(o.Case.System, s.Report.Hello.Features))
@@ -109,7 +116,7 @@ func (s *Session) judgeRound(ctx context.Context, o *Outcome, round int) bool {
 		o.Detail = fmt.Sprintf("before the threads, step %d: %s instead of %s", d.Step+1, h.Ops[d.Step], expected(o.Case.Before[d.Step]))
 		return false
 	}
-	judgeHistory(o, round, h.WithoutWaits(), response.Overlap)
+	judgeHistory(o, round, h.WithoutWaits(), response.Overlap, g)
 	return o.Verdict != Fail
 }
 
@@ -121,13 +128,13 @@ func (o *Outcome) recordProfile(s history.Script) {
 }
 
 // judgeHistory checks one history and counts it.
-func judgeHistory(o *Outcome, round int, h history.History, overlap *int64) {
+func judgeHistory(o *Outcome, round int, h history.History, overlap *int64, g goal) {
 	judgement, err := history.Judge(h, searchLimit)
 	if err != nil {
 		o.Verdict, o.Detail = Fail, "the reference model refuses the constructor: "+err.Error()
 		return
 	}
-	o.Histories.add(h, judgement, overlap)
+	o.Histories.add(h, judgement, overlap, g)
 	if judgement.Verdict == history.Illegal {
 		o.Verdict = Fail
 		o.Detail = fmt.Sprintf("%s: %s, in history %d", judgement.Anomaly.Name, judgement.Anomaly.Words, round+1)
@@ -140,48 +147,4 @@ func expected(s corpus.Step) string {
 		return s.Raises
 	}
 	return wire.Format(s.Returns)
-}
-
-func (t *Tally) add(h history.History, j history.Judgement, overlap *int64) {
-	t.Histories++
-	for _, op := range h.Ops {
-		if op.Thread > 0 {
-			t.Calls++
-		}
-	}
-	if j.Verdict == history.Unknown {
-		t.unknown++
-	}
-	overlapping := h.Overlapping()
-	if overlap != nil {
-		overlapping = int(min(*overlap, int64(overlapping))) // the adapter may make several calls of the library for one
-	}
-	t.Overlap += overlapping
-}
-
-// LeastOverlap is the percentage of calls that must overlap. With fewer, the histories
-// prove too little.
-const LeastOverlap = 1.0
-
-// Persistence limits the rounds of a case in which too few calls overlap, to this many times
-// the number that the case asks for. A case with few rounds counts as one with [LeastRounds],
-// because on a busy machine, ten short histories in a row may have no overlap.
-const Persistence = 10
-
-// apart reports whether too few calls overlapped.
-func (t Tally) apart(rounds int) bool {
-	due := LeastOverlap / 100 * float64(t.Calls) * float64(rounds) / float64(max(1, t.Histories))
-	return float64(t.Overlap) < due
-}
-
-// verdict returns the verdict if no history was illegal.
-func (t Tally) verdict(rounds int) (Verdict, string) {
-	switch {
-	case t.unknown > 0:
-		return Incomplete, fmt.Sprintf("%d of %d histories took longer than %v to check; are the times of the calls in nanoseconds?", t.unknown, t.Histories, searchLimit)
-	case t.apart(rounds):
-		return Incomplete, fmt.Sprintf("only %d of %d calls overlapped, less than %g %% of those in %d histories; "+
-			`use more idle cores, or declare "serial": true`, t.Overlap, t.Calls, LeastOverlap, rounds)
-	}
-	return Pass, ""
 }

@@ -39,8 +39,8 @@ type Options struct {
 	// surface makes all rounds.
 	ShareRounds bool
 
-	// OverlapTime is the least time for which a concurrent case goes on while too few calls overlap. A fast adapter
-	// makes all rounds of [Persistence] in a moment, in which a busy machine may give it only one core.
+	// OverlapTime is how long a concurrent case goes on while its threads meet too seldom. A fast adapter makes all
+	// rounds of [Persistence] in a moment, in which a busy machine may give it only one core. With 0, these rounds are the limit.
 	OverlapTime time.Duration
 
 	// Progress is called after each case on each surface, from several goroutines. It may be nil.

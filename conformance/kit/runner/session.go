@@ -30,7 +30,8 @@ type Session struct {
 	script func(*corpus.Case, int, []string) history.Script // see Options
 	rounds func(*corpus.Case) int                           // returns this surface's share of the rounds; nil means all
 
-	overlapTime time.Duration // see Options; 0 after a case in which too few calls have overlapped
+	overlapTime time.Duration // see Options
+	starved     bool          // the threads of a case have met too seldom, so extra rounds cannot save the run
 
 	mayFail func(*corpus.Case) bool // reports whether a failure is known; nil means that none is
 }
