@@ -47,7 +47,7 @@ func (r Request) encode() ([]byte, error) {
 func callsValue(calls []corpus.Call) []any {
 	list := make([]any, len(calls))
 	for i, c := range calls {
-		list[i] = append([]any{c.Op}, c.Args...)
+		list[i] = c.Value()
 	}
 	return list
 }

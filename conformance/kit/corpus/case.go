@@ -82,6 +82,9 @@ type Call struct {
 	Args []any
 }
 
+// Value returns the call as a list: the operation, and then its arguments.
+func (c Call) Value() any { return append([]any{c.Op}, c.Args...) }
+
 // String returns the call on one line, with long values shortened, for example: publish orders 0 a
 func (c Call) String() string {
 	words := []string{c.Op}

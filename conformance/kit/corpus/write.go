@@ -22,13 +22,9 @@ func Format(c *Case) string {
 	}
 	b.WriteString("    steps:\n")
 	for _, step := range c.Steps {
-		fmt.Fprintf(&b, "      - {call: %s, %s}\n", formatCall(step.Call), formatAnswer(step))
+		fmt.Fprintf(&b, "      - {call: %s, %s}\n", wire.Literal(step.Call.Value()), formatAnswer(step))
 	}
 	return b.String()
-}
-
-func formatCall(call Call) string {
-	return wire.Literal(append([]any{call.Op}, call.Args...))
 }
 
 func formatAnswer(step Step) string {

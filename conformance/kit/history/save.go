@@ -35,7 +35,7 @@ func Encode(h History) ([]byte, error) {
 func (o Op) value() map[string]any {
 	v := map[string]any{
 		"thread": int64(o.Thread), "at": []any{o.From, o.To},
-		"call": append([]any{o.Call.Op}, o.Call.Args...),
+		"call": o.Call.Value(),
 	}
 	if o.Error != "" {
 		v["error"] = o.Error

@@ -9,11 +9,13 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/kit/runner"
 )
 
-// Baseline writes a [Document] with only what [Document.Compare] needs from the older report. Equal verdicts give equal
+// baselineTitle is constant, so that a merge conflict leaves the start by which conform knows its reports.
+const baselineTitle = "Baseline for conform diff"
+
+// Baseline writes a [Document] with only what [Document.Compare] needs from the older report. Equal results give equal
 // bytes. A case that is listed as flaky counts as failed, so that chance changes nothing.
 func Baseline(w io.Writer, run Run, version string) error {
-	// The title is constant, so that a merge conflict leaves the start by which conform knows its reports.
-	d := &Document{Format: format, Title: "Baseline for conform diff", Exit: run.Exit, Cases: []Case{}}
+	d := &Document{Format: format, Title: baselineTitle, Exit: run.Exit, Cases: []Case{}}
 	d.Version = version
 	seen := map[Name]bool{}
 	for _, r := range run.Reports {

@@ -34,7 +34,7 @@ type Kind string
 
 // Kinds of changes.
 const (
-	NewlyFailing Kind = "newly failing" // also a new case, and a failure that became a crash or a timeout, or reached the core
+	NewlyFailing Kind = "newly failing" // also a new case, and a failure with another wrong step, or that became a crash or a timeout, or reached the core
 	Gone         Kind = "gone"          // the case was judged, and is not any more
 	Mended       Kind = "mended"
 )
@@ -44,6 +44,9 @@ var Kinds = []Kind{NewlyFailing, Gone, Mended}
 
 // Compare adds the changes since an older report, and sets the title and the exit code for them.
 func (d *Document) Compare(old *Document) error {
+	if d.Title == baselineTitle {
+		return errors.New("the second file is a baseline: name the old report first, and then the new one from --json")
+	}
 	if !slices.ContainsFunc(old.Surfaces, func(s Surface) bool { return d.hasSurface(s.Name) }) {
 		return errors.New("the reports have no surface in common: use the same NAME in --adapter NAME=COMMAND")
 	}
@@ -70,7 +73,7 @@ func (d *Document) Compare(old *Document) error {
 		}
 		endsAdapter := now.red() && was.Verdict == runner.Fail && now.Verdict != runner.Fail
 		isNew := now.Verdict.Failed() && !was.Verdict.Failed()
-		return isNew || endsAdapter || failsEarlierProfile(was, now)
+		return isNew || endsAdapter || failsEarlierProfile(was, now) || failsOtherwise(was, now) != ""
 	}
 	add := func(k key, kind Kind, sentence string) {
 		d.Diff.Changes = append(d.Diff.Changes, Change{k.name, k.surface, kind, sentence})
@@ -78,6 +81,7 @@ func (d *Document) Compare(old *Document) error {
 	causes := causes{}
 	for k, was := range old.results() {
 		switch now := after[k]; {
+		case now.Verdict == runner.Incomplete && d.isBrokenOn(k.surface): // the adapter is the cause, not each case
 		case was.Verdict.Judged() && !now.Verdict.Judged():
 			add(k, Gone, cmp.Or(now.Sentence, "Not in the new report."))
 			causes.add(k.surface, cmp.Or(now.countsFor, before[k].countsFor), now.Verdict == runner.NotApplicable)
@@ -90,9 +94,13 @@ func (d *Document) Compare(old *Document) error {
 	for k := range d.results() {
 		was, now := before[k], after[k]
 		isRed := now.red()
+		how := failsOtherwise(was, now)
 		if failsEarlierProfile(was, now) {
-			isRed = isRed || was.Known != "" // that entry was written for the extension's failure
-			now.Sentence = fmt.Sprintf("Fails the profile %s, and before only %s. %s", now.countsFor, was.countsFor, now.Sentence)
+			how = fmt.Sprintf("Fails the profile %s, and before only %s.", now.countsFor, was.countsFor)
+		}
+		if how != "" {
+			isRed = isRed || was.Known != "" // that entry was written for the old failure
+			now.Sentence = how + " " + now.Sentence
 		}
 		if isWorse(k) || now.Verdict == runner.Incomplete {
 			causes.add(k.surface, now.countsFor, isRed)
@@ -141,6 +149,10 @@ func (d *Document) hasSurface(name string) bool {
 	return slices.ContainsFunc(d.Surfaces, func(s Surface) bool { return s.Name == name })
 }
 
+func (d *Document) isBrokenOn(name string) bool {
+	return slices.ContainsFunc(d.Surfaces, func(s Surface) bool { return s.Name == name && s.isBroken() })
+}
+
 // A profiledResult is a result with the name of its profile, which is "" in a report from before the profiles.
 type profiledResult struct {
 	Result
@@ -167,6 +179,22 @@ func failsEarlierProfile(was, now profiledResult) bool {
 	return to == profile.Core || (was.Profile != "" && now.Profile == "")
 }
 
+// failsOtherwise names a wrong step that the old failure of a case did not have. It returns "" if there is none.
+func failsOtherwise(was, now profiledResult) string {
+	if was.Verdict != runner.Fail || now.Verdict != runner.Fail || was.Flaky || now.Flaky {
+		return ""
+	}
+	worse := was.Wrong.Worsening(now.Wrong, now.Calls)
+	if worse == nil || worse.Index >= len(now.Calls) {
+		return ""
+	}
+	step := fmt.Sprintf("Step %d (%s)", worse.Step, now.Calls[worse.Index])
+	if was.Wrong == "" {
+		return step + " is wrong, too. The old report does not say whether it was wrong before, so write that report again."
+	}
+	return step + " has a wrong result that it did not have before."
+}
+
 func (d *Diff) of(kind Kind) []Change {
 	return only(d.Changes, func(c Change) bool { return c.Kind == kind })
 }
@@ -174,6 +202,9 @@ func (d *Diff) of(kind Kind) []Change {
 // WriteChanges writes the result of [Document.Compare] as text.
 func (d *Document) WriteChanges(w io.Writer) error {
 	var b strings.Builder
+	for _, s := range only(d.Surfaces, Surface.isBroken) {
+		fmt.Fprintf(&b, "BROKEN adapter of %s\n%s", textfile.Printable(s.Name+": "+s.Broken), Stderr(s.Stderr))
+	}
 	for _, kind := range Kinds {
 		for _, c := range d.Diff.of(kind) {
 			fmt.Fprintf(&b, "%s  %s\n  %s\n", strings.ToUpper(string(kind)), key{c.Surface, c.Name}, textfile.Printable(c.Sentence))
@@ -181,9 +212,6 @@ func (d *Document) WriteChanges(w io.Writer) error {
 	}
 	for _, p := range d.Diff.Worse {
 		fmt.Fprintf(&b, "WORSE  profile %s\n", textfile.Printable(p.String()))
-	}
-	for _, s := range only(d.Surfaces, Surface.isBroken) {
-		fmt.Fprintf(&b, "BROKEN adapter of %s\n", textfile.Printable(s.Name+": "+s.Broken))
 	}
 	if b.Len() > 0 {
 		b.WriteByte('\n')

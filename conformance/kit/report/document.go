@@ -112,6 +112,8 @@ type Result struct {
 	Anomaly   string         `json:"anomaly,omitempty" jsonschema:"What is wrong in a history, in a few words."`
 	Histories string         `json:"histories,omitempty" jsonschema:"How many histories of a concurrent case were checked."`
 	Step      *int           `json:"step,omitempty" jsonschema:"The number of the step that failed, crashed or hung; in the history if there is one."`
+	Wrong     runner.Symptom `json:"wrong,omitempty" jsonschema:"The numbers of all wrong steps, each with a checksum of its result. A baseline may have a range of steps."`
+	Calls     []string       `json:"wrong_calls,omitempty" jsonschema:"The operation of each wrong step."`
 	Again     string         `json:"again,omitempty" jsonschema:"The command that runs the case again."`
 	Profile   string         `json:"profile,omitempty" jsonschema:"The profile for which the result counts, if it differs from the case's: the calls are random, or only an extension's part of a result is wrong."`
 	Hint      string         `json:"hint,omitempty" jsonschema:"For a failure outside the core: its profile, and how to leave that out."`
@@ -194,6 +196,8 @@ func Read(data []byte) (*Document, error) {
 			return nil, fmt.Errorf(`%s is missing in "cases"`, k)
 		case lacksStepsOrSpans(r.History):
 			return nil, fmt.Errorf("the history of %s lacks steps or spans", k)
+		case r.Wrong.Check() != nil:
+			return nil, fmt.Errorf("%s: %w", k, r.Wrong.Check())
 		case seen[k]:
 			return nil, fmt.Errorf("%s has two results", k)
 		}

@@ -41,6 +41,9 @@ func Failure(surface string, o runner.Outcome, next Next) string {
 		fmt.Fprintf(&b, "  %s\n  calls of the case, with the expected results:\n", textfile.Printable(o.Detail))
 		writeCalls(&b, o.Case, o.Fatal, mostSteps)
 	}
+	if o.Exceeds != nil {
+		fmt.Fprintf(&b, "  %s\n", textfile.Printable(exceeds(o.Exceeds)))
+	}
 	b.WriteString(Stderr(o.Stderr))
 	if next.Hint != "" {
 		fmt.Fprintf(&b, "  %s\n", next.Hint)
@@ -51,6 +54,18 @@ func Failure(surface string, o runner.Outcome, next Next) string {
 	}
 	b.WriteByte('\n')
 	return b.String()
+}
+
+// exceeds says why an entry of the list does not excuse a failure.
+func exceeds(k *runner.Known) string {
+	why := "was written for other results"
+	switch {
+	case k.Verdict == runner.Flaky:
+		why = "says flaky, but the case always fails in this way"
+	case k.Steps == "":
+		why = "names no steps, so it excuses only the first operation that is wrong"
+	}
+	return fmt.Sprintf("the known failure in %s %s; to accept this, use --write-known-failing", k.Place(), why)
 }
 
 // Details returns the reason of an outcome, and below it the calls of its illegal history.

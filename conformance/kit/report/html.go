@@ -42,7 +42,7 @@ func (d *Document) HTML(w io.Writer) error {
 }
 
 // abridge returns a copy in which only cases with a rank below detailed have evidence. It also
-// drops the durations, which the page does not show.
+// drops the durations and the lists of wrong steps, which the page does not show.
 func (d *Document) abridge(detailed int) *Document {
 	out, ranks := *d, d.ranks()
 	out.Surfaces = slices.Clone(d.Surfaces)
@@ -50,7 +50,7 @@ func (d *Document) abridge(detailed int) *Document {
 		out.Surfaces[i].Cases = slices.Clone(s.Cases)
 	}
 	for _, r := range out.results() {
-		r.Micros = nil
+		r.Micros, r.Wrong, r.Calls = nil, "", nil
 		if ranks[r.Name] >= detailed && r.Evidence != (Evidence{}) {
 			if r.History != nil {
 				r.Step = nil // it is a step of the history, not of the case

@@ -19,8 +19,12 @@ type Run struct {
 	Reports []runner.Report
 	Stale   []runner.Stale
 	Orphans []runner.Stale // known failures that have no case
+	Unused  []string       // sources and patterns that the user has named, and of which no case applies
 	Exit    int
 	Seed    *uint64 // of the shuffle; nil if the cases ran in order
+
+	NewlyKnown int // failures that this run has added to the list of known failures
+	LeftOut    int // the user's own cases that are outside the selected profiles
 
 	CountRounds bool // the last line also has the rounds of the concurrent cases
 	Brief       bool // after a success, the text leaves out the profiles, and has one line for all cases that do not apply
@@ -32,6 +36,25 @@ type Run struct {
 	Program        func(surface string, o runner.Outcome) string // a program itself; for documents with sequential cases
 
 	Show string // the command that prints a whole case, if its id is added; "" to leave out the hint
+}
+
+// SetExit sets the exit code. Writing a list does not make new failures pass, because a job may do that in every run.
+func (run *Run) SetExit() {
+	run.Exit = runner.Exit(run.Reports, run.Stale)
+	switch {
+	case run.NewlyKnown > 0 && run.Exit != runner.ExitBroken:
+		run.Exit = runner.ExitFailed
+	case len(run.Unused) > 0 && run.Exit == runner.ExitOK:
+		run.Exit = runner.ExitIncomplete
+	}
+}
+
+// NotRun returns a line for each name in [Run.Unused].
+func NotRun(unused []string) (lines string) {
+	for _, name := range unused {
+		lines += fmt.Sprintf("NOT RUN  %s: each of its cases needs a system or a feature that is missing\n", textfile.Printable(name))
+	}
+	return lines
 }
 
 func (run Run) next(r runner.Report, o runner.Outcome) Next {
@@ -59,6 +82,7 @@ func Text(w io.Writer, run Run, verbose bool) error {
 	for _, s := range run.Orphans {
 		fmt.Fprintf(&b, "WARNING  list of known failures, %s\n", s)
 	}
+	b.WriteString(NotRun(run.Unused))
 	endParagraph(&b)
 	failed := func(r runner.Report) bool { return r.Count(runner.Outcome.Red) > 0 }
 	if run.Show != "" && slices.ContainsFunc(run.Reports, failed) {

@@ -36,6 +36,20 @@ func Sentence(o runner.Outcome) string {
 	return capital(textfile.Printable(o.Detail)) + "."
 }
 
+// WrongCase describes how the reference model contradicts a case.
+func WrongCase(c *corpus.Case, d runner.Divergence) error {
+	line := c.Line
+	if d.Step != runner.Constructor {
+		line = c.Sequence()[d.Step].Line
+	}
+	text := fmt.Sprintf("case %s is wrong: it says that %s %s in the reference model", c.ID, stepName(c, d.Step),
+		strings.Replace(contrast(d), ", but ", ", but it ", 1))
+	if d.Got.Message != "" {
+		text += " (" + inSentence(d.Got.Message) + ")"
+	}
+	return &corpus.Problem{File: c.File, Line: line, Text: text}
+}
+
 // stalled reports whether the case failed at pub-sub's step reached.
 func stalled(o runner.Outcome) bool { return o.Divergence != nil && o.Divergence.Handled != nil }
 

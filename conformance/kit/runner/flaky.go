@@ -35,7 +35,7 @@ func FindFlaky(ctx context.Context, s Surface, r Report) Report {
 	r.Outcomes = slices.Clone(r.Outcomes)
 	var trials []*trial
 	for i, o := range r.Outcomes {
-		if o.Verdict == Timeout || (o.Verdict.Failed() && hasThreads(o.Case)) {
+		if o.Verdict == Timeout || o.failedWithThreads() {
 			r.Outcomes[i].Verdict = Flaky
 		}
 		trials = append(trials, &trial{Outcome: &r.Outcomes[i], runs: 1, spent: o.Took})
@@ -60,8 +60,41 @@ func FindFlaky(ctx context.Context, s Surface, r Report) Report {
 	return r
 }
 
-func hasThreads(c *corpus.Case) bool {
-	return usesGates(c) || slices.Contains(c.Needs, surface.Services) || isConcurrent(c)
+// failedWithThreads is false if a concurrent case has failed before its threads.
+func (o Outcome) failedWithThreads() bool {
+	hasThreads := usesGates(o.Case) || slices.Contains(o.Case.Needs, surface.Services)
+	return o.Verdict.Failed() && (hasThreads || (isConcurrent(o.Case) && o.Wrong == nil))
+}
+
+// differs reports whether another run of the case had another result.
+func (o Outcome) differs(again Outcome) bool {
+	return again.Verdict.Judged() && (again.Verdict != o.Verdict || again.Symptom() != o.Symptom())
+}
+
+// steadyRuns is how often a flaky case must fail in the same way to count as steady. Each run has a new adapter,
+// because some languages draw the order of their maps once for a process.
+const steadyRuns = 20
+
+// FindSteady repeats the failures that a line without steps would not excuse, if their line says flaky. It marks those
+// that never vary, because otherwise such a line would excuse any fault. Failures with threads may always look the same.
+func FindSteady(ctx context.Context, s Surface, r *Report, list []Known) {
+	var suspects []*Outcome
+	for i, o := range r.Outcomes {
+		entry := entryFor(list, o.Case, r.Surface)
+		isFlaky := entry != nil && entry.Verdict == Flaky && !o.failedWithThreads()
+		if o.steady = true; isFlaky && o.Verdict == Fail && !entry.excuses(o) {
+			suspects = append(suspects, &r.Outcomes[i])
+		}
+	}
+	for runs := 1; runs < steadyRuns && len(suspects) > 0 && r.Broken == nil; runs++ {
+		session := Open(ctx, s)
+		suspects = slices.DeleteFunc(suspects, func(o *Outcome) bool { return !session.Over() && o.differs(session.Judge(ctx, o.Case)) })
+		session.Close(ctx)
+		r.Broken, r.Stderr = session.Report.Broken, session.Report.Stderr
+	}
+	for _, o := range suspects {
+		o.steady = true
+	}
 }
 
 // A trial counts the runs of one case.
@@ -75,9 +108,7 @@ type trial struct {
 func (t *trial) add(again Outcome) {
 	t.runs++
 	t.spent += again.Took
-	a, b := t.Divergence, again.Divergence
-	varies := a != nil && b != nil && (a.Step != b.Step || !same(a.Got, b.Got))
-	if again.Verdict.Judged() && (again.Verdict != t.Verdict || varies) {
+	if t.differs(again) {
 		t.Verdict = Flaky
 	}
 }

@@ -105,7 +105,7 @@ func gatesIn(op string, value any) (gates []any) {
 func withOpenGates(steps []corpus.Step) []corpus.Step {
 	var calls []any
 	for _, step := range steps {
-		calls = append(calls, append([]any{step.Call.Op}, step.Call.Args...))
+		calls = append(calls, step.Call.Value())
 	}
 	steps, opened := slices.Clone(steps), gatesIn("open", calls)
 	for _, gate := range gatesIn("gate", calls) {

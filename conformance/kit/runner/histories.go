@@ -3,6 +3,7 @@ package runner
 import (
 	"context"
 	"fmt"
+	"slices"
 	"sync"
 	"time"
 
@@ -63,7 +64,9 @@ func (s *Session) judgeHistories(ctx context.Context, o *Outcome) {
 			return
 		}
 	}
-	s.starved = s.starved || o.Histories.Met < goal.least
+	if o.Histories.Met < goal.least {
+		s.overlapTime = min(s.overlapTime, time.Second) // the run is incomplete anyway, so the other cases need not wait
+	}
 	o.Verdict, o.Detail = o.Histories.verdict(goal)
 }
 
@@ -71,7 +74,7 @@ func (s *Session) judgeHistories(ctx context.Context, o *Outcome) {
 func (s *Session) goesOn(o *Outcome, g goal, took time.Duration) bool {
 	hasRounds := o.Histories.Histories < Persistence*max(o.Case.Rounds, LeastRounds)
 	switch met := o.Histories.Met; {
-	case met >= g.wanted, s.starved:
+	case met >= g.wanted:
 		return false
 	case s.overlapTime == 0:
 		return hasRounds
@@ -111,7 +114,8 @@ func (s *Session) judgeRound(ctx context.Context, o *Outcome, round int, g goal)
 		return false
 	}
 	before := &corpus.Case{System: o.Case.System, Steps: o.Case.Before}
-	if d := Judge(before, response, s.surface.errors(s.Report.Hello)); d != nil {
+	if o.Wrong = slices.Collect(divergences(nil, before, response, s.surface.errors(s.Report.Hello))); o.Wrong != nil {
+		d := &o.Wrong[0]
 		o.Verdict, o.Divergence = Fail, d
 		o.Detail = fmt.Sprintf("before the threads, step %d: %s instead of %s", d.Step+1, h.Ops[d.Step], expected(o.Case.Before[d.Step]))
 		return false

@@ -63,7 +63,7 @@ func TestRun_ConcurrentCases(t *testing.T) {
 		{"both do", recorder(1, true, true, true), runner.Fail, "no order of the calls: create u 1 → true", runner.ExitFailed},
 		{"the preparation goes wrong", recorder(1, false, true, false), runner.Fail,
 			"before the threads, step 1: create t 1 → false instead of true", runner.ExitFailed},
-		{"they never met", recorder(0, true, true, false), runner.Incomplete, "only 0 of 200 calls overlapped, less than 1 % of those in 3 histories", runner.ExitIncomplete},
+		{"they never met", recorder(0, true, true, false), runner.Incomplete, "the threads met in only 0 of 100 histories instead of 1", runner.ExitIncomplete},
 		{"only the times show that they met", silent, runner.Pass, "", runner.ExitOK},
 		{"nobody says when", withPreparation(truthful()), runner.Incomplete, "returns no times", runner.ExitIncomplete},
 		{"there is no broker", refusing, runner.Fail, "the constructor failed with E: no", runner.ExitFailed},
@@ -143,7 +143,7 @@ func TestRun_ThreadsThatDoNotMeetAtFirst(t *testing.T) {
 	}
 	report, exit := run(t, surfaceOf(f), []corpus.Case{concurrent()})
 	assert.Equal(t, runner.Pass, report.Outcomes[0].Verdict)
-	assert.Equal(t, &runner.Tally{Histories: 7, Calls: 14, Overlap: 1}, report.Outcomes[0].Histories)
+	assert.Equal(t, &runner.Tally{Histories: 7, Calls: 14, Overlap: 1, Met: 1}, report.Outcomes[0].Histories)
 	assert.Equal(t, runner.ExitOK, exit)
 }
 
@@ -155,7 +155,7 @@ func TestRun_ThreadsThatDoNotMeetForSomeTime(t *testing.T) {
 		took    time.Duration
 	}{
 		4 * time.Second: {runner.Pass, 4*time.Second + 50*time.Millisecond},
-		time.Hour:       {runner.Incomplete, overlapTime + time.Second}, // the second case makes only its 100 rounds
+		time.Hour:       {runner.Incomplete, overlapTime + time.Second + 60*time.Millisecond}, // the second case gets less time
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			began := time.Now()
@@ -172,10 +172,44 @@ func TestRun_ThreadsThatDoNotMeetForSomeTime(t *testing.T) {
 	}
 }
 
+// On a starved machine, the first thread sleeps in a call, which then overlaps with all calls of the second.
+func TestRun_OverlapAloneShowsNoRace(t *testing.T) {
+	create := func(topic string) corpus.Call { return corpus.Call{Op: "create", Args: []any{topic, int64(1)}} }
+	at := func(value bool, from, to int64) adapter.Result {
+		return adapter.Result{Value: value, At: &adapter.Span{Call: from, Return: to}}
+	}
+	for why, tc := range map[string]struct {
+		last    string // the topic of the second thread's last call
+		every   int    // in one of this many rounds, the first thread sleeps in its first call, and not in its second
+		verdict runner.Verdict
+		rounds  int
+	}{
+		"it sleeps in the contested call":      {"u", 1, runner.Pass, 100},
+		"it seldom does":                       {"u", 8, runner.Pass, 200},
+		"it very seldom does":                  {"u", 500, runner.Pass, 1000},
+		"it does only once":                    {"u", 1000, runner.Incomplete, 1000},
+		"the threads have no call in conflict": {"x", 5000, runner.Pass, 100},
+	} {
+		c, round := concurrent(), 0
+		c.Before, c.Rounds = nil, 100
+		c.Threads = [][]corpus.Call{{create("u"), create("v")}, {create("w"), create(tc.last)}}
+		f := &fake{hello: hello, do: func(adapter.Request) (adapter.Response, error) {
+			first := []adapter.Result{at(true, 1, 2), at(true, 3, 20)}
+			if round++; round%tc.every == 0 {
+				first = []adapter.Result{at(true, 1, 20), at(true, 21, 22)}
+			}
+			return adapter.Response{Results: [][]adapter.Result{first, {at(true, 10, 11), at(tc.last != "u", 12, 13)}}}, nil
+		}}
+		report, _ := run(t, surfaceOf(f), []corpus.Case{c})
+		assert.Equal(t, tc.verdict, report.Outcomes[0].Verdict, why)
+		assert.Equal(t, tc.rounds, report.Outcomes[0].Histories.Histories, why)
+	}
+}
+
 // The count of the adapter may be too high, or made up.
 func TestRun_OverlapIsComparedWithTheTimes(t *testing.T) {
 	for stub, want := range map[string]runner.Tally{
-		"threads": {Histories: 3, Calls: 6, Overlap: 6},
+		"threads": {Histories: 3, Calls: 6, Overlap: 6, Met: 1},
 		"in-turn": {Histories: 100, Calls: 200},
 	} {
 		report, _ := run(t, runner.Process(stub, adaptertest.Command(stub), ample), []corpus.Case{concurrent()})

@@ -19,8 +19,20 @@ type Known struct {
 	Case    string // an id, or a pattern
 	Surface string
 	Verdict Verdict // fail, crash, timeout or flaky
+	Steps   Symptom // of the verdict fail; "" in a line that a user or an earlier release has written
 	Reason  string
+	File    string // "" if there is only one list
 	Line    int
+}
+
+// Place returns the line of the entry, and its file if there are several.
+func (k *Known) Place() string {
+	return strings.TrimSuffix(fmt.Sprintf("line %d of %s", k.Line, k.File), " of ")
+}
+
+// verdictWithSteps returns the third column.
+func (k *Known) verdictWithSteps() string {
+	return strings.TrimSuffix(string(k.Verdict)+":"+string(k.Steps), ":")
 }
 
 func (k *Known) isPattern() bool { return strings.ContainsAny(k.Case, "*?[") }
@@ -35,6 +47,36 @@ func (k *Known) matches(c *corpus.Case) bool {
 }
 
 func (k *Known) accepts(v Verdict) bool { return k.Verdict == v || (k.Verdict == Flaky && v.Judged()) }
+
+// exceededBy reports whether the case fails in another way than the entry was written for. It also returns the first
+// wrong result that shows this, or nil if the threads have failed.
+func (k *Known) exceededBy(o Outcome) (*Divergence, bool) {
+	isCompared := k.Verdict == Fail || (k.Verdict == Flaky && o.steady)
+	if o.Verdict != Fail || !isCompared {
+		return nil, false
+	}
+	if worse := k.Steps.Worsening(o.Symptom(), o.WrongCalls()); worse != nil {
+		return &o.Wrong[worse.Index], true
+	}
+	return nil, k.Steps != "" && o.Wrong == nil
+}
+
+// excuses reports whether the entry, which may be nil, covers the result.
+func (k *Known) excuses(o Outcome) bool {
+	if k == nil || !k.accepts(o.Verdict) {
+		return false
+	}
+	_, exceeded := k.exceededBy(o)
+	return !exceeded
+}
+
+// CountUnexcused returns the number of failures that the list does not cover.
+func CountUnexcused(list []Known, reports []Report) (n int) {
+	for _, r := range reports {
+		n += r.Count(func(o Outcome) bool { return o.Verdict.Failed() && !entryFor(list, o.Case, r.Surface).excuses(o) })
+	}
+	return n
+}
 
 // entryFor returns the entry with the id of the case, otherwise the first pattern that matches it, otherwise nil.
 func entryFor(list []Known, c *corpus.Case, surface string) (found *Known) {
@@ -51,8 +93,9 @@ func entryFor(list []Known, c *corpus.Case, surface string) (found *Known) {
 }
 
 // ParseKnown reads a list of known failures. Each line has a case, a surface, a verdict
-// and a reason, separated by blanks. The case is ID or SYSTEM/ID, and the ID may be a pattern. The reason is the rest
-// of the line, also after a #. Empty lines and lines that begin with # are ignored.
+// and a reason, separated by blanks. The case is ID or SYSTEM/ID, and the ID may be a pattern. The verdict
+// fail may have a colon and a [Symptom]. The reason is the rest of the line, also after a #.
+// Empty lines and lines that begin with # are ignored.
 func ParseKnown(text string) ([]Known, error) {
 	var list []Known
 	lines := textfile.NewLines(strings.NewReader(text), len(text))
@@ -80,12 +123,19 @@ func parseEntry(text string) (Known, error) {
 	if len(words) < 4 {
 		return Known{}, fmt.Errorf("%.200q is not a case, a surface, a verdict and a reason", text)
 	}
-	verdict := Verdict(strings.ToLower(words[2])) // reports print it in upper case
+	word, steps, _ := strings.Cut(strings.ToLower(words[2]), ":") // reports print the verdict in upper case
+	verdict := Verdict(word)
 	if !verdict.Failed() && verdict != Flaky {
 		return Known{}, fmt.Errorf("the verdict must be fail, crash, timeout or flaky, not %.40q, in %.200q",
 			words[2], text)
 	}
-	entry := Known{Case: words[0], Surface: words[1], Verdict: verdict, Reason: strings.Join(words[3:], " ")}
+	entry := Known{Case: words[0], Surface: words[1], Verdict: verdict, Steps: Symptom(steps), Reason: strings.Join(words[3:], " ")}
+	if steps != "" && verdict != Fail {
+		return Known{}, fmt.Errorf("only the verdict fail has steps, not %.40q", words[2])
+	}
+	if err := entry.Steps.Check(); err != nil {
+		return Known{}, err
+	}
 	if system, id, _ := strings.Cut(entry.Case, "/"); id != "" && slices.Contains(surface.SystemNames(), system) {
 		entry.System, entry.Case = system, id
 	}
@@ -102,7 +152,7 @@ type Stale struct {
 }
 
 func (s Stale) String() string {
-	return textfile.Printable(fmt.Sprintf("line %d: %s on %s (%s): %s", s.Known.Line, s.Known.Case, s.Known.Surface, s.Known.Verdict, s.Why))
+	return textfile.Printable(fmt.Sprintf("%s: %s on %s (%s): %s", s.Known.Place(), s.Known.Case, s.Known.Surface, s.Known.Verdict, s.Why))
 }
 
 // Orphans returns the entries that match no case. They only get a warning, because the case may belong to another
@@ -144,10 +194,14 @@ func mark(list []Known, reports []Report) map[*Known][]Outcome {
 				continue
 			}
 			isOfSystem := entry.System == "" || entry.System == o.Case.System
+			if wrong, exceeded := entry.exceededBy(o); exceeded && isOfSystem {
+				r.Outcomes[i].Exceeds, r.Outcomes[i].Divergence = entry, wrong
+				continue
+			}
 			if isOfSystem {
 				r.Outcomes[i].Known = entry
 			}
-			if !isOfSystem || !entry.accepts(o.Verdict) {
+			if _, mended := entry.Steps.mendedIn(o.Symptom()); mended || !isOfSystem || !entry.accepts(o.Verdict) {
 				contradicting[entry] = append(contradicting[entry], o)
 			}
 		}
@@ -173,9 +227,9 @@ func misplaced(list []Known, entry *Known, cases []corpus.Case, surfaces []strin
 	case other == nil:
 		return "" // it is one of the Orphans
 	case entry.isPattern():
-		return fmt.Sprintf("all its cases are on other lines, such as line %d, and the first pattern wins", other.Line)
+		return fmt.Sprintf("all its cases are on other lines, such as %s, and the first pattern wins", other.Place())
 	}
-	return fmt.Sprintf("is also on line %d", other.Line)
+	return "is also on " + other.Place()
 }
 
 // disprovedBy describes the outcomes that contradict the entry. It returns "" if there are none.
@@ -191,6 +245,9 @@ func (k *Known) disprovedBy(outcomes []Outcome) string {
 		return "its system is " + o.Case.System + ", not " + k.System
 	case o.Verdict == Pass:
 		return "passes now: remove this line"
+	case o.Verdict == k.Verdict:
+		step, _ := k.Steps.mendedIn(o.Symptom())
+		return fmt.Sprintf("step %d is right now: write the list again", step)
 	}
 	return "its verdict is now " + string(outcomes[0].Verdict)
 }

@@ -26,6 +26,8 @@ func TestParseKnown_Refuses(t *testing.T) {
 		"a go fail\n":             "line 1: \"a go fail\" is not a case, a surface, a verdict and a reason",
 		"\na go pass because\n":   `line 2: the verdict must be fail, crash, timeout or flaky, not "pass"`,
 		"a[ go fail r":            `line 1: "a[": syntax error in pattern`,
+		"a go fail:1,2 r":         `"1,2" is not a list of wrong steps`,
+		"a go flaky:1=abcd r":     "only the verdict fail has steps",
 		"a go incomplete because": "must be fail, crash, timeout or flaky",
 	} {
 		_, err := runner.ParseKnown(text)

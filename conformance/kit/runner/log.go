@@ -32,7 +32,7 @@ func (s *Session) askSteps(ctx context.Context, c *corpus.Case) (adapter.Respons
 		s.asked++
 		request.ID = s.asked
 		response, handled, err := s.doAndWatch(ctx, c, request)
-		if err != nil || repeats == maxLogRepeats {
+		if err != nil || repeats == maxLogRepeats || !slices.ContainsFunc(c.Steps, readsLog) {
 			return response, handled, err
 		}
 		wrong := JudgeIn(s.surface.Profiles, c, response, s.Report.Hello.Errors)
@@ -45,9 +45,11 @@ func (s *Session) askSteps(ctx context.Context, c *corpus.Case) (adapter.Respons
 	}
 }
 
+func readsLog(step corpus.Step) bool { return step.Call.Op == "log" }
+
 // extendWait raises the count of a call of log that has returned too early, and reports whether it has.
 func extendWait(system string, sent *corpus.Call, step corpus.Step, got any) bool {
-	if sent.Op != "log" {
+	if !readsLog(step) {
 		return false
 	}
 	entries, _ := got.([]any)

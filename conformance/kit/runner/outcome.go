@@ -37,18 +37,21 @@ func (v Verdict) Judged() bool { return v == Pass || v.Failed() }
 type Outcome struct {
 	Case       *corpus.Case
 	Verdict    Verdict
-	Divergence *Divergence // nil unless the case failed
-	Fatal      *int        // index of the step that crashed or hung, or Constructor; nil if unknown
-	Detail     string      // the reason of other verdicts
-	Lacks      string      // the system or feature because of which the case does not apply, or ""
-	Stderr     string      // the end of the adapter's standard error, if the case ran and did not pass
+	Wrong      []Divergence // all wrong results
+	Divergence *Divergence  // the first that the list of known failures does not excuse, or else the first; may be nil
+	Fatal      *int         // index of the step that crashed or hung, or Constructor; nil if unknown
+	Detail     string       // the reason of other verdicts
+	Lacks      string       // the system or feature because of which the case does not apply, or ""
+	Stderr     string       // the end of the adapter's standard error, if the case ran and did not pass
 	Took       time.Duration
 	Known      *Known // the entry in the list of known failures, even if it is wrong
+	Exceeds    *Known // in place of Known, if the entry was written for another fault of the case
 
 	Histories *Tally   // for a concurrent case
 	Illegal   *Illegal // the history that failed
 
 	reached profile.Profile // by random calls, or by the wrong part of a result
+	steady  bool            // the case is listed as flaky, but always has the same wrong results
 }
 
 // Profile returns the profile for which the outcome counts. It may come after the case's own.

@@ -10,11 +10,11 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 )
 
-const listHead = "# Known failures for conform run. Each line has a case, a surface, a verdict and a reason.\n"
+const listHead = "# Known failures for conform run. Each line has a case, a surface, a verdict with the wrong steps, and a reason.\n"
 
 // RewriteKnown returns a list of known failures that agrees with the reports of [FindFlaky]. It changes only the lines
-// that the reports disprove, and gives a new line the place and the reason of the old line for its case. Lines of the
-// text end with LF. cases is the whole corpus.
+// that the reports disprove or that lack their steps, and gives a new line the place and the reason of the old line for its
+// case. Lines of the text end with LF. cases is the whole corpus.
 func RewriteKnown(text string, reports []Report, cases []corpus.Case) (string, error) {
 	text = cmp.Or(text, listHead)
 	old, err := ParseKnown(text)
@@ -38,7 +38,7 @@ func RewriteKnown(text string, reports []Report, cases []corpus.Case) (string, e
 		for _, k := range list {
 			if k.Line == i+1 && (n < 0 || k != old[n]) {
 				name := strings.TrimPrefix(k.System+"/"+k.Case, "/")
-				fmt.Fprintf(&b, "%-60s  %s  %-7s  %s\n", name, k.Surface, k.Verdict, k.Reason)
+				fmt.Fprintf(&b, "%-60s  %s  %-7s  %s\n", name, k.Surface, k.verdictWithSteps(), k.Reason)
 			}
 		}
 	}
@@ -60,12 +60,16 @@ func mend(old []Known, r Report, cases []corpus.Case, end int) []Known {
 		for _, o := range r.Outcomes {
 			entry := entryFor(list, o.Case, r.Surface)
 			isFault := o.Verdict.Failed() || o.Verdict == Flaky
+			var steps Symptom
+			if o.Verdict == Fail {
+				steps = o.Symptom().Short()
+			}
 			switch {
-			case !isFault, entry != nil && entry.accepts(o.Verdict):
+			case !isFault, entry.excuses(o) && (entry.Verdict != Fail || entry.Steps == steps):
 			case entry != nil && !entry.isPattern():
-				entry.Verdict = o.Verdict
+				entry.Verdict, entry.Steps = o.Verdict, steps
 			default:
-				added := Known{Case: o.Case.ID, Surface: r.Surface, Verdict: o.Verdict}
+				added := Known{Case: o.Case.ID, Surface: r.Surface, Verdict: o.Verdict, Steps: steps}
 				added.Reason, added.Line = reasonFor(o.Case), end
 				if before := entryFor(old, o.Case, r.Surface); before != nil {
 					added.Reason, added.Line = before.Reason, before.Line

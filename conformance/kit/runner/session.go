@@ -31,7 +31,6 @@ type Session struct {
 	rounds func(*corpus.Case) int                           // returns this surface's share of the rounds; nil means all
 
 	overlapTime time.Duration // see Options
-	starved     bool          // the threads of a case have met too seldom, so extra rounds cannot save the run
 
 	mayFail func(*corpus.Case) bool // reports whether a failure is known; nil means that none is
 }
@@ -162,11 +161,14 @@ func (s *Session) judgeSteps(ctx context.Context, o *Outcome) {
 	o.Verdict, o.Detail = Pass, ""
 	c := o.Case
 	natives := s.surface.errors(s.Report.Hello)
-	if o.Divergence = JudgeIn(s.surface.Profiles, c, response, natives); o.Divergence == nil {
+	o.Wrong = slices.Collect(divergences(s.surface.Profiles, c, response, natives))
+	if o.Wrong == nil {
 		return
 	}
-	o.Verdict = Fail
-	o.Divergence.Handled = handled[o.Divergence.Step]
+	for i, d := range o.Wrong {
+		o.Wrong[i].Handled = handled[d.Step]
+	}
+	o.Verdict, o.Divergence = Fail, &o.Wrong[0]
 	if JudgeIn(profile.Selection{c.Profile}, c, response, natives) == nil { // only an extension's part of a result is wrong
 		o.reached = s.surface.Profiles.Last(c.System)
 	}

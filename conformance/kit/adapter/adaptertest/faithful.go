@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/model"
@@ -37,24 +38,46 @@ func (r request) lists() [][]json.RawMessage {
 	return append([][]json.RawMessage{r.Before}, r.Threads...)
 }
 
-// concurrent answers like the model, and claims that many calls overlapped. A call begins
-// every 10 ns. The last call of a thread takes this many nanoseconds, the others 10.
-func concurrent(last int64) func(request) string {
+// concurrent answers like the model, and claims that many calls overlapped. The threads take turns, and a call begins
+// every 10 ns. If they overlap, the calls of each turn return together.
+func concurrent(overlap bool) func(request) string {
 	return func(r request) string {
-		response, now := r.respond(), int64(0)
-		for _, thread := range response["results"].([]any) {
-			for i, result := range thread.([]any) {
-				end := now + 10
-				if i == len(thread.([]any))-1 {
-					end = now + last
-				}
-				result.(map[string]any)["at"] = []any{now, end}
-				now += 10
+		m, err := r.model()
+		if err != nil || !r.Record {
+			return faithful(r)
+		}
+		var results [][]any
+		if r.Before != nil {
+			results = append(results, nil)
+			for _, call := range r.Before {
+				results[0] = append(results[0], carryOut(m, decode(call).([]any)))
 			}
 		}
-		response["overlap"] = int64(1000)
-		return line(response)
+		threads := make([][]any, len(r.Threads))
+		longest := slices.MaxFunc(r.Threads, func(a, b []json.RawMessage) int { return len(a) - len(b) })
+		for turn := range longest {
+			for i, calls := range r.Threads {
+				if turn < len(calls) {
+					from, to := 10*(turn*len(threads)+i), 10*(turn+1)*len(threads)
+					if !overlap {
+						to = from + 10
+					}
+					result := carryOut(m, decode(calls[turn]).([]any))
+					result["at"] = []any{int64(from), int64(to)}
+					threads[i] = append(threads[i], result)
+				}
+			}
+		}
+		return line(map[string]any{"id": r.ID, "overlap": int64(1000), "results": anyList(append(results, threads...))})
 	}
+}
+
+func anyList(lists [][]any) []any {
+	all := make([]any, len(lists))
+	for i, list := range lists {
+		all[i] = list
+	}
+	return all
 }
 
 // These match some requests and results that only extensions have.
@@ -68,7 +91,7 @@ func onlyTheCore(r request) string {
 	if text, _ := json.Marshal(r); extendedCall.Match(text) {
 		return line(map[string]any{"id": r.ID, "new": failure(errors.New("not in the core")), "results": []any{}})
 	}
-	answer := concurrent(11)(r)
+	answer := concurrent(true)(r)
 	if r.System != "event" {
 		answer = strings.ReplaceAll(answer, Error, "StubMisuse")
 	}

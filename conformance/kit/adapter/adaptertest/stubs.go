@@ -104,10 +104,10 @@ var stubs = map[string]stub{
 
 	// These record times.
 	"records":   {hello: recording, answer: timed("[1,1]")},
-	"threads":   {hello: recording, answer: concurrent(11)},
+	"threads":   {hello: recording, answer: concurrent(true)},
 	"core":      {hello: recording, answer: onlyTheCore},
-	"in-turn":   {hello: recording, answer: concurrent(10)}, // its calls do not overlap
-	"careless":  {hello: recording, answer: func(r request) string { return strings.ReplaceAll(concurrent(11)(r), `"ok":true`, `"ok":false`) }},
+	"in-turn":   {hello: recording, answer: concurrent(false)}, // its calls do not overlap
+	"careless":  {hello: recording, answer: func(r request) string { return strings.ReplaceAll(concurrent(true)(r), `"ok":true`, `"ok":false`) }},
 	"untimed":   {hello: recording, answer: faithful},
 	"overlaps":  {hello: recording, answer: timed("[1,5]")},
 	"forgetful": {hello: recording, answer: func(r request) string { r.Before = nil; return timed("[1,1]")(r) }},
