@@ -17,18 +17,22 @@ import (
 )
 
 func TestCorpusIsSoundAndCoversTheContract(t *testing.T) {
-	proofs, err := corpus.Lint(cases.FS, nil, os.DirFS(".."))
+	all, err := corpus.Load(cases.FS)
 	require.NoError(t, err)
+	clauses, err := corpus.ReadContract(cases.FS)
+	require.NoError(t, err)
+	require.NoError(t, corpus.Lint(all, clauses, nil, os.DirFS("..")))
 	core, err := fs.ReadFile(cases.FS, corpus.ContractFile)
 	require.NoError(t, err)
-	for _, proof := range proofs {
-		id := proof.Clause.ID
-		owner, _ := profile.Find(strings.TrimSuffix(proof.Clause.Page, ".md")) // the core's page has another name
+	for _, clause := range clauses {
+		id := clause.ID
+		proofs := slices.DeleteFunc(slices.Clone(all), func(c corpus.Case) bool { return !slices.Contains(c.Spec, id) })
+		owner, _ := profile.Find(strings.TrimSuffix(clause.Page, ".md")) // the core's page has another name
 		assert.Equal(t, owner == profile.Core, strings.Contains(string(core), id), "the core must not name %s", id)
 		if owner == profile.Core {
-			assert.True(t, slices.ContainsFunc(proof.Cases, func(c corpus.Case) bool { return c.Profile == profile.Core }), "%s has no case in the core", id)
+			assert.True(t, slices.ContainsFunc(proofs, func(c corpus.Case) bool { return c.Profile == profile.Core }), "%s has no case in the core", id)
 		}
-		for _, c := range proof.Cases {
+		for _, c := range proofs {
 			// Otherwise a report would show the clause as passed for a broker without its extension.
 			assert.LessOrEqual(t, owner, c.Profile, "%s belongs to the profile %s, so it must not name %s", c.ID, c.Profile, id)
 			if c.System == "event" && c.File != "event/wrong-arguments.yaml" {

@@ -14,6 +14,7 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/eventbroker/eventbroker/conformance/kit/history"
 	"github.com/eventbroker/eventbroker/conformance/kit/profile"
+	"github.com/eventbroker/eventbroker/conformance/kit/report"
 	"github.com/eventbroker/eventbroker/conformance/kit/runner"
 	"github.com/spf13/cobra"
 )
@@ -31,11 +32,10 @@ at the same time. On the surface file, each thread is a process.
 --profile limits the random calls as for fuzz, and the cases as for run. In the
 core, only the event broker has random calls; run tests the threads of pubsub.
 
-Calls that do not overlap prove nothing, so the library counts those that do,
-and conform compares the number with the times of the calls. If too few calls
-overlap, conform makes more histories, up to %d times as many but at least %d.
-It goes on for at least %v, unless that has not helped an earlier case, and
-then gives up.
+A history can show a race only if the threads meet: the result of a call must
+depend on a call that runs at the same time. If they meet in less than %d %% of
+the histories, conform makes more, up to %d times as many, for at most %v.
+Below %d %%, it goes on for all that time, and then the case has no result.
 
 For a history that is not linearizable, conform shows what is wrong and the
 calls on the topic until then. It saves the history as JSON, which --history
@@ -47,7 +47,7 @@ Exit codes. If several apply, the first in the order 2, 4, 1, 3 wins:
   0  every history is linearizable
   1  a history is not linearizable, or the adapter crashed or timed out
   2  wrong usage, an invalid corpus, or a pattern without a concurrent case
-  3  a search took too long, or too few calls overlapped, or nothing ran
+  3  a search took too long, or the threads met too seldom, or nothing ran
   4  an adapter could not be started or broke the protocol`
 
 const checkExample = `  conform check
@@ -64,8 +64,8 @@ type checkFlags struct {
 	targets   targets
 	files     reportFiles
 	systems   []string
-	cases     string
-	file      string
+	cases     sources
+	saved     []string // files of histories
 	save      string
 	histories int
 	threads   int
@@ -79,16 +79,16 @@ func checkCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "check [PATTERN...]",
 		Short:   "check that concurrent calls are linearizable",
-		Long:    fmt.Sprintf(checkLong, runner.Persistence, runner.Persistence*runner.LeastRounds, overlapTime),
+		Long:    fmt.Sprintf(checkLong, runner.WantedMeetings, runner.Persistence, overlapTime, runner.LeastMeetings),
 		Example: checkExample,
 		RunE: func(cmd *cobra.Command, patterns []string) error {
 			if err := f.together(cmd.Flags().Changed, patterns); err != nil {
 				return err
 			}
-			if err := f.files.prepare(cmd, f.file); err != nil {
+			if err := f.files.prepare(cmd, f.saved...); err != nil {
 				return err
 			}
-			if f.file != "" {
+			if len(f.saved) > 0 {
 				return f.checkSaved(cmd, patterns)
 			}
 			if !cmd.Flags().Changed("seed") {
@@ -105,15 +105,15 @@ func checkCommand() *cobra.Command {
 	flags.IntVar(&f.threads, "threads", history.MaxThreads, "`N` threads in a random history, 2 through 8")
 	flags.IntVar(&f.calls, "calls", history.MaxCalls/history.MaxThreads, "`N` calls in each thread; at most 200 in all threads")
 	flags.Uint64Var(&f.seed, "seed", 0, "`SEED` of the histories; random if it is missing")
-	addCases(flags, &f.cases)
+	f.cases.add(flags)
 	flags.StringVar(&f.save, "save", "failed-histories", "`FOLDER` for histories that failed")
-	flags.StringVar(&f.file, "history", "", "check only the saved history in this `FILE`")
+	flags.StringArrayVar(&f.saved, "history", nil, "check only the saved history in this `FILE`; may be repeated")
 	f.files.addRunFlags(flags)
 	return cmd
 }
 
 func (f *checkFlags) run(ctx context.Context, stdout io.Writer, patterns []string) error {
-	cases, err := f.plan(patterns)
+	chosen, err := f.plan(patterns)
 	if err != nil {
 		return err
 	}
@@ -128,7 +128,7 @@ func (f *checkFlags) run(ctx context.Context, stdout io.Writer, patterns []strin
 		}
 		surfaces := []runner.Surface{t.surface(f.targets.timeout, f.targets.profiles)}
 		o := runner.Options{Script: f.script, OverlapTime: overlapTime}
-		reports = append(reports, runner.Run(ctx, surfaces, cases, o)...)
+		reports = append(reports, runner.Run(ctx, surfaces, chosen.cases, o)...)
 		if ctx.Err() != nil {
 			reports = failures(reports)
 			break
@@ -137,6 +137,9 @@ func (f *checkFlags) run(ctx context.Context, stdout io.Writer, patterns []strin
 	said, err := f.report(reports)
 	run := runOf(f.again, reports...)
 	if ctx.Err() == nil {
+		run.Unused = chosen.unused(reports)
+		run.SetExit()
+		said += report.NotRun(run.Unused)
 		err = errors.Join(err, f.files.writeRun(run, f.cases))
 	}
 	_, failed := io.WriteString(stdout, said)
@@ -151,9 +154,9 @@ const generated = "generated"
 
 // plan returns the concurrent cases that match a pattern. Without patterns, it returns one
 // generated case for each system, whose calls are random.
-func (f *checkFlags) plan(patterns []string) ([]corpus.Case, error) {
+func (f *checkFlags) plan(patterns []string) (selection, error) {
 	if err := f.validate(); err != nil {
-		return nil, err
+		return selection{}, err
 	}
 	if len(patterns) > 0 {
 		return f.concurrent(patterns)
@@ -164,7 +167,7 @@ func (f *checkFlags) plan(patterns []string) ([]corpus.Case, error) {
 	for _, system := range systems {
 		cases = append(cases, historyCase(generated, system, f.histories))
 	}
-	return cases, err
+	return selection{cases: cases}, err
 }
 
 // historyCase returns a concurrent case whose calls are not in the corpus.
@@ -196,22 +199,15 @@ func (f *checkFlags) wants(system string) bool {
 	return len(f.systems) == 0 || slices.Contains(f.systems, system)
 }
 
-func (f *checkFlags) concurrent(patterns []string) ([]corpus.Case, error) {
-	all, err := loadCases(f.cases)
+func (f *checkFlags) concurrent(patterns []string) (selection, error) {
+	chosen, err := f.cases.choose(patterns, f.targets.profiles, func(c corpus.Case) bool { return c.Check != "" && f.wants(c.System) })
 	if err != nil {
-		return nil, err
+		return chosen, fmt.Errorf("concurrent cases: %w", err)
 	}
-	all = slices.DeleteFunc(all, func(c corpus.Case) bool { return c.Check == "" || !f.wants(c.System) })
-	for i := range all {
-		if f.rounds {
-			all[i].Rounds = f.histories
-		}
+	if f.rounds {
+		chosen.setRounds(f.histories)
 	}
-	cases, err := corpus.Select(all, patterns)
-	if err != nil {
-		return nil, fmt.Errorf("concurrent cases: %w", err)
-	}
-	return inProfiles(cases, f.targets.profiles)
+	return chosen, nil
 }
 
 // script returns the script of a round.
@@ -235,9 +231,7 @@ func (f *checkFlags) again(surface string, c *corpus.Case) string {
 	if c.IsRandom() {
 		return strings.Join(append(words, f.generation(c.System)...), " ")
 	}
-	if f.cases != "" {
-		words = append(words, "--cases "+quote(f.cases))
-	}
+	words[len(words)-1] += f.cases.flags()
 	if f.rounds {
 		words = append(words, fmt.Sprint("--histories ", f.histories))
 	}
@@ -257,7 +251,7 @@ func (f *checkFlags) generation(system string) []string {
 func (f *checkFlags) together(given func(flag string) bool, patterns []string) error {
 	useless, why := []string{"cases"}, "needs a PATTERN"
 	switch {
-	case f.file != "":
+	case len(f.saved) > 0:
 		useless, why = []string{"surface", "adapter", "system", "histories", "threads", "calls", "seed", "cases", "save", "timeout", "profile"},
 			"has no effect on a saved history"
 	case len(patterns) > 0:

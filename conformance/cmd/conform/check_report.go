@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"slices"
@@ -11,6 +12,7 @@ import (
 	"text/tabwriter"
 	"time"
 
+	"github.com/eventbroker/eventbroker/broker/textfile"
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/eventbroker/eventbroker/conformance/kit/history"
 	"github.com/eventbroker/eventbroker/conformance/kit/report"
@@ -123,42 +125,57 @@ func verdict(o runner.Outcome) string {
 	return string(o.Verdict)
 }
 
-// checkSaved checks a saved history.
+// checkSaved checks the saved histories.
 func (f *checkFlags) checkSaved(cmd *cobra.Command, patterns []string) error {
 	if len(patterns) > 0 {
 		return errors.New("--history: a PATTERN has no effect on a saved history")
 	}
-	data, err := readInput(f.file, cmd.ErrOrStderr())
-	if err != nil {
-		return err
+	r, files := runner.Report{Surface: "history"}, map[*corpus.Case]string{}
+	for i, file := range f.saved {
+		o, said, err := judgeSaved(file, cmd.ErrOrStderr())
+		if err != nil {
+			return err
+		}
+		if len(f.saved) > 1 {
+			o.Case.ID, said = fmt.Sprintf("%s-%d", o.Case.ID, i+1), textfile.Printable(file)+": "+said
+		}
+		fmt.Fprint(cmd.OutOrStdout(), said)
+		r.Outcomes, files[o.Case] = append(r.Outcomes, o), file
 	}
-	h, err := history.Decode(data)
-	if err != nil {
-		return fmt.Errorf("%s: %w", f.file, err)
-	}
-	j, err := history.Judge(h, searchLimit)
-	if err != nil {
-		return err
-	}
-	out, o := cmd.OutOrStdout(), runner.Outcome{Case: new(historyCase("saved", h.System, 1))}
-	o.Case.Profile = h.Profile()
-	switch j.Verdict {
-	case history.Linearizable:
-		o.Verdict = runner.Pass
-		fmt.Fprintln(out, "linearizable")
-	case history.Unknown:
-		o.Verdict, o.Detail = runner.Incomplete, fmt.Sprint("the search took longer than ", searchLimit)
-		fmt.Fprintf(out, "INCOMPLETE  %s\n", o.Detail)
-	case history.Illegal:
-		o.Verdict, o.Detail, o.Illegal = runner.Fail, j.Anomaly.String(), &runner.Illegal{History: h, Judgement: j}
-		fmt.Fprintf(out, "FAIL  %s", report.Details(o))
-	}
-	again := func(string, *corpus.Case) string {
-		return commandLine([]string{os.Args[0], "check", "--history", f.file})
-	}
-	run := runOf(again, runner.Report{Surface: "history", Outcomes: []runner.Outcome{o}})
-	if err := f.files.writeRun(run, ""); err != nil {
+	run := runOf(func(_ string, c *corpus.Case) string {
+		return commandLine([]string{os.Args[0], "check", "--history", files[c]})
+	}, r)
+	if err := f.files.writeRun(run, nil); err != nil {
 		return err
 	}
 	return exitWith(run.Exit)
+}
+
+// judgeSaved returns the outcome of a saved history, and its description.
+func judgeSaved(file string, warnings io.Writer) (o runner.Outcome, said string, _ error) {
+	data, err := readInput(file, warnings)
+	if err != nil {
+		return o, "", err
+	}
+	h, err := history.Decode(data)
+	if err != nil {
+		return o, "", fmt.Errorf("%s: %w", file, err)
+	}
+	j, err := history.Judge(h, searchLimit)
+	if err != nil {
+		return o, "", fmt.Errorf("%s: %w", file, err)
+	}
+	o.Case = new(historyCase("saved", h.System, 1))
+	o.Case.Profile = h.Profile()
+	switch j.Verdict {
+	case history.Linearizable:
+		o.Verdict, said = runner.Pass, "linearizable\n"
+	case history.Unknown:
+		o.Verdict, o.Detail = runner.Incomplete, fmt.Sprint("the search took longer than ", searchLimit)
+		said = fmt.Sprintf("INCOMPLETE  %s\n", o.Detail)
+	case history.Illegal:
+		o.Verdict, o.Detail, o.Illegal = runner.Fail, j.Anomaly.String(), &runner.Illegal{History: h, Judgement: j}
+		said = "FAIL  " + report.Details(o)
+	}
+	return o, said, nil
 }

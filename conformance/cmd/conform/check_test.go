@@ -16,16 +16,16 @@ func TestCheck(t *testing.T) {
 	assert.Equal(t, runner.ExitOK, code, out)
 	assert.Empty(t, stderr)
 	assert.Equal(t, ""+
-		"surface   histories of   histories   calls   overlap      verdict\n"+
-		"threads   event          3           600     42 (7.0 %)   linearizable\n"+
-		"threads   message        3           600     42 (7.0 %)   linearizable\n", out)
+		"surface   histories of   histories   calls   overlap         verdict\n"+
+		"threads   event          3           600     600 (100.0 %)   linearizable\n"+
+		"threads   message        3           600     600 (100.0 %)   linearizable\n", out)
 }
 
 func TestCheck_Cases(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow")
 	}
-	code, out, _ := conform(t, "check", stub("threads"), "--histories=2", "event/concurrent-create-*")
+	code, out, _ := conform(t, "check", stub("threads"), "--histories=2", "event/concurrent-create-is-*")
 	assert.Equal(t, runner.ExitOK, code, out)
 	assert.Regexp(t, `threads +event/concurrent-create-is-true-once +2 +18 .* +linearizable\n`, out)
 }

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/report"
 	"github.com/spf13/cobra"
@@ -50,6 +51,9 @@ func diffCommand() *cobra.Command {
 			d, errNew := readReport(names[1], cmd.ErrOrStderr())
 			if err := errors.Join(errOld, errNew, files.prepare(cmd, names...)); err != nil {
 				return err
+			}
+			if info, err := os.Stat(names[0]); err == nil && isAmong(info, names[1:]) {
+				return errors.New("OLD and NEW are the same file, so no change could show")
 			}
 			if err := d.Compare(old); err != nil {
 				return err

@@ -18,7 +18,7 @@ CASE is the id of a case, or SYSTEM/ID, with * and ? as in a shell. Threads are
 shown in one of their possible orders.`
 
 func explainCommand() *cobra.Command {
-	var folder string
+	var from sources
 	var files reportFiles
 	cmd := &cobra.Command{
 		Use:   "explain CASE...",
@@ -30,17 +30,17 @@ func explainCommand() *cobra.Command {
 			if len(patterns) == 0 {
 				return errors.New("a CASE is missing: conform list shows all cases")
 			}
-			cases, err := selectCases(folder, patterns)
+			cases, err := from.matching(patterns)
 			if err := errors.Join(err, files.prepare(cmd)); err != nil {
 				return err
 			}
 			if files.needsDocument() {
-				return files.write(report.Explain(cases, origin(), contractOf(folder)))
+				return files.write(report.Explain(cases, origin(), from.contract()))
 			}
 			return printCases(cmd.OutOrStdout(), cases, report.Explanation)
 		},
 	}
-	addCases(cmd.Flags(), &folder)
+	from.add(cmd.Flags())
 	files.addPageFlags(cmd.Flags())
 	return cmd
 }

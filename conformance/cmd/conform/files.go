@@ -12,8 +12,6 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/textfile"
-	"github.com/eventbroker/eventbroker/cases"
-	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/eventbroker/eventbroker/conformance/kit/report"
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -139,8 +137,8 @@ func (f *reportFiles) write(d *report.Document) error {
 	return errors.Join(f.writeFile(f.html, d.HTML), f.writeFile(f.json, d.JSON), f.writeFile(f.markdown, d.Markdown), f.writeFile(f.badge, d.Badge))
 }
 
-// writeRun writes the reports of a run of the cases in a folder.
-func (f *reportFiles) writeRun(run report.Run, folder string) error {
+// writeRun writes the reports of a run of these cases.
+func (f *reportFiles) writeRun(run report.Run, cases sources) error {
 	err := f.writeFile(f.junit, func(w io.Writer) error { return report.JUnit(w, run) })
 	err = errors.Join(err, f.writeFile(f.baseline, func(w io.Writer) error { return report.Baseline(w, run, version) }))
 	if !f.needsDocument() {
@@ -152,7 +150,7 @@ func (f *reportFiles) writeRun(run report.Run, folder string) error {
 		out, _ := exec.Command("git", "describe", "--always", "--dirty", "--exclude=*").Output() // without Git, reports have no commit
 		from.Commit = strings.TrimSpace(string(out))
 	}
-	return errors.Join(err, f.write(report.NewDocument(run, from, contractOf(folder))))
+	return errors.Join(err, f.write(report.NewDocument(run, from, cases.contract())))
 }
 
 // writeFile does nothing if the name is "".
@@ -172,16 +170,4 @@ func (f *reportFiles) writeFile(name string, write func(io.Writer) error) error 
 
 func origin() report.Origin {
 	return report.Origin{Version: version, Command: commandLine(os.Args), Date: time.Now().UTC().Truncate(time.Second)}
-}
-
-// contractOf returns the clauses of the corpus in a folder, or the built-in clauses if it has none.
-// Mistakes in a contract are left to lint.
-func contractOf(folder string) (clauses []corpus.Clause) {
-	if fsys, err := caseFiles(folder); err == nil {
-		clauses, _ = corpus.ReadContract(fsys)
-	}
-	if clauses == nil {
-		clauses, _ = corpus.ReadContract(cases.FS)
-	}
-	return clauses
 }

@@ -99,7 +99,8 @@ func TestExplain(t *testing.T) {
 	assert.Contains(t, out, "   2 thread 2: create(")
 }
 
-const failingCase = "system: event\ncases:\n  - {id: one, spec: [EB-01], why: because, new: [1], new_raises: invalid_argument}\n"
+// failingCase has a rule of its own, which a right broker breaks.
+const failingCase = "system: event\ncases:\n  - {id: one, spec: [MY-01], why: because, new: [1], new_raises: invalid_argument}\n"
 
 func fileWith(t *testing.T, content string) string {
 	name := filepath.Join(t.TempDir(), "file")

@@ -198,7 +198,7 @@ func (f *fuzzFlags) show(b *strings.Builder, found fuzz.Found, o fuzz.Options) e
 		}
 		next.Again = fmt.Sprintf("%s run %s --cases %s %s", quote(os.Args[0]), again.flag(found.Surfaces[0]), quote(f.save), c.ID)
 		if f.targets.given(found.Surfaces[0]) == "" {
-			next.Program = asProgram(found.Surfaces[0], f.save, c)
+			next.Program = asProgram(found.Surfaces[0], sources{f.save}, c)
 		}
 	}
 	b.WriteString(report.Failure(strings.Join(found.Surfaces, ", "), found.Smallest, next))

@@ -16,24 +16,43 @@ import (
 )
 
 // knownFlags are the flags for the list of known failures.
-type knownFlags struct{ given, written string }
+type knownFlags struct {
+	given   []string
+	written string
+}
 
 func (f *knownFlags) add(flags *pflag.FlagSet) {
-	flags.StringVar(&f.given, "known-failing", "", "`FILE` with a list of known failures")
+	flags.StringArrayVar(&f.given, "known-failing", nil, "`FILE` with a list of known failures; may be repeated")
 	flags.StringVar(&f.written, "write-known-failing", "", "write or update the list of known failures in this `FILE`")
 }
 
-func (f *knownFlags) file() string { return cmp.Or(f.written, f.given) }
+func (f *knownFlags) files() []string {
+	if f.written != "" {
+		return []string{f.written}
+	}
+	return f.given
+}
 
-// read returns the list. If the list is to be written, it first checks that this is possible.
-func (f *knownFlags) read(warnings io.Writer) ([]runner.Known, error) {
+// read returns the entries of all lists. If a list is to be written, it first checks that this is possible.
+func (f *knownFlags) read(warnings io.Writer) (all []runner.Known, _ error) {
 	if f.written != "" {
 		if err := f.checkWritten(); err != nil {
 			return nil, fmt.Errorf("--write-known-failing: %w", err)
 		}
 	}
-	_, list, err := f.load(warnings)
-	return list, err
+	for _, name := range f.files() {
+		_, list, err := f.load(name, warnings)
+		if err != nil {
+			return nil, err
+		}
+		for _, entry := range list {
+			if len(f.given) > 1 {
+				entry.File = name
+			}
+			all = append(all, entry)
+		}
+	}
+	return all, nil
 }
 
 func (f *knownFlags) checkWritten() error {
@@ -41,7 +60,7 @@ func (f *knownFlags) checkWritten() error {
 	switch {
 	case strings.HasPrefix(f.written, "-"), isStream(f.written), err == nil && !info.Mode().IsRegular():
 		return fmt.Errorf("expected the name of a file, not %s", f.written)
-	case f.given != "" && filepath.Clean(f.given) != filepath.Clean(f.written):
+	case slices.ContainsFunc(f.given, func(name string) bool { return filepath.Clean(name) != filepath.Clean(f.written) }):
 		return errors.New("the run uses the list that it writes, so leave out --known-failing")
 	}
 	if _, err := os.Lstat(f.written); errors.Is(err, os.ErrNotExist) {
@@ -51,12 +70,9 @@ func (f *knownFlags) checkWritten() error {
 	return err
 }
 
-// load returns the text and the entries of the list. A list that is to be written may be missing.
-func (f *knownFlags) load(warnings io.Writer) (string, []runner.Known, error) {
-	if f.file() == "" {
-		return "", nil, nil
-	}
-	data, err := readInput(f.file(), warnings)
+// load returns the text and the entries of a list. A list that is to be written may be missing.
+func (f *knownFlags) load(name string, warnings io.Writer) (string, []runner.Known, error) {
+	data, err := readInput(name, warnings)
 	if err != nil && (f.written == "" || !errors.Is(err, os.ErrNotExist)) {
 		return "", nil, err
 	}
@@ -65,7 +81,7 @@ func (f *knownFlags) load(warnings io.Writer) (string, []runner.Known, error) {
 	case err != nil && f.written != "":
 		return "", nil, fmt.Errorf("%s exists and is no list of known failures: %w", f.written, err)
 	case err != nil:
-		return "", nil, fmt.Errorf("%s: %w", f.given, err)
+		return "", nil, fmt.Errorf("%s: %w", name, err)
 	}
 	return string(data), list, nil
 }
@@ -84,7 +100,7 @@ func (f *knownFlags) write(
 			reports[i].Broken, reports[i].Stderr = findings[i].Broken, findings[i].Stderr
 		}
 	}
-	old, list, err := f.load(io.Discard) // again, because the user may have edited it during the run
+	old, list, err := f.load(f.written, io.Discard) // again, because the user may have edited it during the run
 	if err := cmp.Or(ctx.Err(), err); err != nil {
 		return nil, err
 	}

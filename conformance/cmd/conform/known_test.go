@@ -13,7 +13,7 @@ import (
 
 const passingCase = "  - {id: two, spec: [EB-01], why: b, new: [1], steps: [{call: [create, t, 1], returns: true}]}\n"
 
-func TestWriteKnown_MakesTheRunGreen(t *testing.T) {
+func TestWriteKnown_MakesLaterRunsGreen(t *testing.T) {
 	inFolderWith(t, map[string]string{"a.yaml": failingCase + passingCase})
 	run := func(adapter string, flags ...string) int {
 		args := []string{"run", "--cases=.", "--adapter=mine=" + adaptertest.Line(adapter)}
@@ -21,8 +21,9 @@ func TestWriteKnown_MakesTheRunGreen(t *testing.T) {
 		return code
 	}
 	code := run("faithful", "--write-known-failing=known", "--write-baseline=main.json", "--fail-fast")
-	assert.Equal(t, runner.ExitOK, code)
-	assert.Regexp(t, "^# .*\none +mine +fail +EB-01: because\n$", contents(t, "known"))
+	assert.Equal(t, runner.ExitFailed, code, "a job that always writes the list must not always pass")
+	assert.Regexp(t, "^# .*\none +mine +fail:0=[0-9a-f]{4} +MY-01: because\n$", contents(t, "known"))
+	assert.Equal(t, runner.ExitOK, run("faithful", "--write-known-failing=known", "--write-baseline=main.json"))
 
 	first := contents(t, "main.json")
 	assert.Equal(t, runner.ExitOK, run("faithful", "--known-failing=known", "--write-baseline=main.json", "--shuffle"))

@@ -1,56 +1,85 @@
 package main
 
 import (
+	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
-	"strings"
+	"slices"
 
-	"github.com/eventbroker/eventbroker/broker/textfile"
-	"github.com/eventbroker/eventbroker/cases"
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
+	"github.com/eventbroker/eventbroker/conformance/kit/report"
 	"github.com/eventbroker/eventbroker/conformance/kit/runner"
 	"github.com/spf13/cobra"
 )
 
 func lintCommand() *cobra.Command {
 	return &cobra.Command{
-		Use:   "lint [FOLDER]",
-		Short: "check a corpus, and that it covers the contract",
-		Long: `Check the corpus that is built in, or the one in FOLDER: that every file can be
-read in one way only, that every case names clauses of the contract, and that
-every clause has a case or, with a dagger, a named test. The table shows which.
+		Use:   "lint [FOLDER...]",
+		Short: "check cases against the contract",
+		Long: `Check the cases in folders or files, or the built-in ones: that each file can be
+read in one way only, and that each case names clauses that exist. Your cases
+also run on the reference model, which must return the results that they expect.
 
-If FOLDER has a CONTRACT.md, its cases must cover that contract. Otherwise they
-name clauses of the built-in contract and need not cover it, like the cases of a
-single file in place of FOLDER. Inside a checkout the command also checks that
-the tests exist which the built-in contract names.`,
+For rules of your own, give a FOLDER a CONTRACT.md. Each of its clauses needs a
+case or, with a dagger, a named test. The model leaves out the cases that name a
+clause which the built-in contract lacks. Inside a checkout, lint also checks
+that the tests exist which the built-in contract names.`,
 		Example: `  conform lint
   conform lint ./my-cases`,
-		Args: cobra.MaximumNArgs(1),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			folder, tree := "", checkout()
-			if len(args) == 1 {
-				folder, tree = args[0], nil
-			}
-			fsys, err := caseFiles(folder)
-			if err != nil {
-				return err
-			}
-			proofs, err := corpus.Lint(fsys, cases.FS, tree)
-			if _, err := io.WriteString(cmd.OutOrStdout(), table(proofs)); err != nil {
-				return err
-			}
+		RunE: func(cmd *cobra.Command, names []string) error {
+			n, err := lint(names)
 			if err != nil {
 				cmd.PrintErrln(err) // one problem per line
 				return exitWith(runner.ExitUsage)
 			}
-			return nil
+			_, err = fmt.Fprintf(cmd.OutOrStdout(), "ok: %d of %[1]d cases are valid\n", n)
+			return err
 		},
 	}
+}
+
+// lint returns the number of cases.
+func lint(from sources) (int, error) {
+	all, each, err := from.load()
+	if err != nil {
+		return 0, err
+	}
+	if len(from) == 0 {
+		return len(all), corpus.Lint(all, from.contract(), nil, checkout())
+	}
+	for _, in := range each {
+		own, problem := contractOf(in.name)
+		err = errors.Join(err, inFolder(problem, in.name), corpus.Lint(in.cases, own, from.contract(), nil))
+		if in.name != builtIn {
+			err = errors.Join(err, checkOnModel(in.cases))
+		}
+	}
+	return len(all), err
+}
+
+// checkOnModel returns an error for each case that the reference model fails, because every right broker would fail
+// it, too. It leaves out the cases with a clause that the model cannot know.
+func checkOnModel(cases []corpus.Case) error {
+	if len(cases) == 0 {
+		return nil
+	}
+	contract := sources{}.contract()
+	isUnknown := func(id string) bool {
+		return !slices.ContainsFunc(contract, func(c corpus.Clause) bool { return c.ID == id })
+	}
+	var problems []error
+	for _, c := range cases {
+		if slices.ContainsFunc(c.Spec, isUnknown) {
+			continue
+		}
+		if d := runner.JudgeByModel(&c); d != nil {
+			problems = append(problems, report.WrongCase(&c, *d))
+		}
+	}
+	return errors.Join(problems...)
 }
 
 var ownModule = regexp.MustCompile(`^module github\.com/eventbroker/eventbroker\r?\n`)
@@ -68,53 +97,4 @@ func checkout() fs.FS {
 		}
 	}
 	return nil
-}
-
-// table returns one row per clause, with its tests and cases, folded for a terminal. It
-// returns "" if the corpus or the contract cannot be read.
-func table(proofs []corpus.Proof) string {
-	if proofs == nil {
-		return ""
-	}
-	var b strings.Builder
-	distinct := map[string]bool{}
-	for _, p := range proofs {
-		var names []string
-		for _, test := range p.Clause.Tests {
-			names = append(names, textfile.Printable(test.String()))
-		}
-		for _, c := range p.Cases {
-			names = append(names, c.ID)
-			distinct[c.ID] = true
-		}
-		dagger := " "
-		if p.Clause.Dagger {
-			dagger = "†"
-		}
-		row := fmt.Sprintf("%s%s %3d  %s", p.Clause.ID, dagger, len(names), fold(names, 100, strings.Repeat(" ", 12)))
-		b.WriteString(strings.TrimRight(row, " ") + "\n")
-	}
-	fmt.Fprintf(&b, "%d clauses, %d cases\n", len(proofs), len(distinct))
-	return b.String()
-}
-
-// fold joins names with commas. Where a line would be wider than width, it begins a new
-// line with the indent.
-func fold(names []string, width int, indent string) string {
-	var b strings.Builder
-	column := len(indent)
-	for i, name := range names {
-		if i > 0 {
-			b.WriteByte(',')
-			if column+len(name)+1 > width { // with its comma
-				b.WriteString("\n" + indent)
-				column = len(indent)
-			} else {
-				b.WriteByte(' ')
-			}
-		}
-		b.WriteString(name)
-		column += len(name) + 2
-	}
-	return b.String()
 }

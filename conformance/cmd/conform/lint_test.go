@@ -38,17 +38,14 @@ func TestLint_BuiltIn(t *testing.T) {
 	}
 	code, stdout, stderr := conform(t, "lint")
 	assert.Zero(t, code, stderr)
-	assert.Regexp(t, `(?m)^EB-01 +\d+  [a-z0-9-]+,`, stdout)
-	assert.Regexp(t, `(?m)^EB-15† +\d+  broker/event/[a-z_]+.go Test`, stdout)
-	assert.Regexp(t, `(?m)^\d+ clauses, \d+ cases$`, stdout)
+	assert.Regexp(t, `^ok: \d+ of \d+ cases are valid\n$`, stdout)
 	assert.Empty(t, stderr)
 }
 
 func TestLint_Folder(t *testing.T) {
 	code, stdout, stderr := conform(t, "lint", folderWith(t, oneCase))
 	assert.Zero(t, code, stderr)
-	assert.Contains(t, stdout, "EB-01    1  one\n")
-	assert.Contains(t, stdout, "EB-02    0\n")
+	assert.Equal(t, "ok: 1 of 1 cases are valid\n", stdout)
 }
 
 func TestLint_InvalidFolder(t *testing.T) {
@@ -56,9 +53,10 @@ func TestLint_InvalidFolder(t *testing.T) {
 		"": "x.yaml:1: the file is empty\n",
 		"system: event\ncases:\n  - {id: one, spec: [EB-99], why: a, new: [0], new_raises: invalid_argument}\n": "x.yaml:3: case one: the contract has no clause EB-99\n",
 	} {
-		code, _, stderr := conform(t, "lint", folderWith(t, content))
+		inFolderWith(t, map[string]string{"mine/x.yaml": content})
+		code, _, stderr := conform(t, "lint", "mine")
 		assert.Equal(t, 2, code)
-		assert.Equal(t, problem, stderr)
+		assert.Equal(t, "mine/"+problem, stderr)
 	}
 }
 
@@ -84,11 +82,6 @@ func TestOutputThatIsLost(t *testing.T) {
 	for _, args := range [][]string{{"lint"}, {"list"}, {"list", "--json"}, {"run", pass, stub("faithful")}, {"doctor", stub("faithful")}} {
 		assert.Equal(t, runner.ExitUsage, execute(t.Context(), args, full{}, io.Discard), args[0])
 	}
-}
-
-func TestFold(t *testing.T) {
-	assert.Equal(t, "aa, bb,\n  cc,\n  dddddddddd", fold([]string{"aa", "bb", "cc", "dddddddddd"}, 9, "  "))
-	assert.Empty(t, fold(nil, 9, "  "))
 }
 
 // Git on Windows may check out CR LF. Outside a checkout, lint would not look for the tests that the contract names.

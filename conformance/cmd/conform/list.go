@@ -1,28 +1,21 @@
 package main
 
 import (
-	"cmp"
-	"encoding/json"
+	"bytes"
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
-	"os"
-	"path/filepath"
-	"slices"
 	"strings"
-	"sync"
 	"text/tabwriter"
 
-	"github.com/eventbroker/eventbroker/cases"
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/eventbroker/eventbroker/conformance/kit/profile"
+	"github.com/eventbroker/eventbroker/conformance/kit/wire"
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 )
 
 func listCommand() *cobra.Command {
-	var folder string
+	var from sources
 	var asJSON bool
 	var profiles profile.Selection
 	cmd := &cobra.Command{
@@ -31,14 +24,20 @@ func listCommand() *cobra.Command {
 		Long: `List the cases. A PATTERN is the id of a case, or SYSTEM/ID, with * and ? as in
 a shell, for example 'retry-*' or 'event/*', or a clause such as EB-05.
 
+--json prints the whole cases for a test runner of your own, also those that
+conform generates. Loops are written out, and values have the protocol's form.
+A case has "new" and one of "steps", "new_raises" and "threads". Leave it out if
+your broker lacks its "system", or a feature in "needs".
+
 Each case belongs to one profile: the last in this list that its calls need.
 ` + describeProfiles(),
 		Example: `  conform list
   conform list 'retry-*'
   conform list --profile core EB-05
-  conform list --cases ./my-cases --json`,
+  conform list --cases ./my-cases
+  conform list --profile core --json >core.json`,
 		RunE: func(cmd *cobra.Command, patterns []string) error {
-			selected, err := selectCases(folder, patterns)
+			selected, err := from.matching(patterns)
 			if err == nil {
 				selected, err = inProfiles(selected, profiles)
 			}
@@ -46,86 +45,15 @@ Each case belongs to one profile: the last in this list that its calls need.
 				return err
 			}
 			if asJSON {
-				return listJSON(cmd.OutOrStdout(), selected)
+				return listJSON(cmd.OutOrStdout(), selected, profiles)
 			}
 			return listText(cmd.OutOrStdout(), selected)
 		},
 	}
-	addCases(cmd.Flags(), &folder)
+	from.add(cmd.Flags())
 	addProfiles(cmd.Flags(), &profiles)
-	cmd.Flags().BoolVar(&asJSON, "json", false, "print a JSON array")
+	cmd.Flags().BoolVar(&asJSON, "json", false, "print the whole cases as a JSON array")
 	return cmd
-}
-
-// addCases adds the flag for the folder of the cases.
-func addCases(flags *pflag.FlagSet, folder *string) {
-	flags.StringVar(folder, "cases", "", "use the cases in this `FOLDER` or file instead of the built-in ones")
-}
-
-// caseFiles returns the corpus in a folder or a file, or the built-in one for "".
-func caseFiles(folder string) (fs.FS, error) {
-	if folder == "" {
-		return cases.FS, nil
-	}
-	switch info, err := os.Stat(folder); {
-	case err != nil:
-		return nil, err
-	case info.IsDir():
-		return os.DirFS(folder), nil
-	case !info.Mode().IsRegular():
-		return nil, fmt.Errorf("%q is a pipe or a device: save the cases in a file", folder)
-	case !corpus.IsCaseFile(info.Name()):
-		return nil, fmt.Errorf("%q is not read as cases: their files end in .yaml or .yml, and are not hidden", folder)
-	default:
-		return oneFile{os.DirFS(filepath.Dir(folder)), info}, nil
-	}
-}
-
-// loadCases reads the corpus in a folder, or the built-in one for "".
-func loadCases(folder string) ([]corpus.Case, error) {
-	if folder == "" {
-		all, err := builtInCases()
-		return slices.Clone(all), err
-	}
-	return readCases(folder)
-}
-
-// builtInCases reads them only once, because that takes a second, and tests run many commands.
-var builtInCases = sync.OnceValues(func() ([]corpus.Case, error) { return readCases("") })
-
-func readCases(folder string) ([]corpus.Case, error) {
-	fsys, err := caseFiles(folder)
-	if err != nil {
-		return nil, err
-	}
-	if _, is := fsys.(oneFile); is {
-		folder = filepath.Dir(folder)
-	}
-	all, err := corpus.Load(fsys)
-	addFolder(all, folder)
-	return all, err
-}
-
-// addFolder completes the paths of the cases, so that an editor can open them. With slashes, reports are the same on
-// all systems.
-func addFolder(list []corpus.Case, folder string) {
-	for i := range list {
-		list[i].File = filepath.ToSlash(filepath.Join(cmp.Or(folder, "cases"), list[i].File))
-	}
-}
-
-// selectCases returns the cases in a folder that match a pattern.
-func selectCases(folder string, patterns []string) ([]corpus.Case, error) {
-	if folder == "" && len(patterns) > 0 {
-		selected, err := corpus.LoadSelected(cases.FS, patterns)
-		addFolder(selected, folder)
-		return selected, err
-	}
-	all, err := loadCases(folder)
-	if err != nil {
-		return nil, err
-	}
-	return corpus.Select(all, patterns)
 }
 
 func listText(w io.Writer, list []corpus.Case) error {
@@ -140,27 +68,51 @@ func listText(w io.Writer, list []corpus.Case) error {
 	return errors.Join(err, table.Flush())
 }
 
-// listed is a case as JSON.
-type listed struct {
-	ID     string   `json:"id"`
-	System string   `json:"system"`
-	Spec   []string `json:"spec"`
-	Needs  []string `json:"needs"`
-	Why    string   `json:"why"`
-	File   string   `json:"file"`
-	Line   int      `json:"line"`
-
-	Profile string   `json:"profile"`
-	Aliases []string `json:"aliases,omitempty"`
+// listJSON writes an array with one case on each line. The values have the form of the protocol, and the results have
+// only the parts that belong to the profiles.
+func listJSON(w io.Writer, list []corpus.Case, profiles profile.Selection) error {
+	lines := make([][]byte, len(list))
+	for i, c := range list {
+		var err error
+		if lines[i], err = wire.Encode(caseValue(c, profiles)); err != nil {
+			return fmt.Errorf("case %s: %w", c.ID, err)
+		}
+	}
+	_, err := fmt.Fprintf(w, "[\n%s\n]\n", bytes.Join(lines, []byte(",\n")))
+	return err
 }
 
-func listJSON(w io.Writer, list []corpus.Case) error {
-	out := make([]listed, len(list))
-	for i, c := range list {
-		out[i] = listed{c.ID, c.System, c.Spec, append([]string{}, c.Needs...), c.Why, c.File, c.Line, c.Profile.String(), c.Aliases}
+func caseValue(c corpus.Case, profiles profile.Selection) map[string]any {
+	word := func(s string) any { return s }
+	step := func(s corpus.Step) any {
+		if s.Raises != "" {
+			return map[string]any{"call": s.Call.Value(), "raises": s.Raises}
+		}
+		return map[string]any{"call": s.Call.Value(), "returns": profiles.Comparable(s.Call.Op, s.Returns)}
 	}
-	e := json.NewEncoder(w)
-	e.SetEscapeHTML(false)
-	e.SetIndent("", "  ")
-	return e.Encode(out)
+	v := map[string]any{
+		"id": c.ID, "system": c.System, "spec": listOf(c.Spec, word), "needs": listOf(c.Needs, word), "why": c.Why,
+		"file": strings.ToValidUTF8(c.File, "?"), "line": int64(c.Line), "profile": c.Profile.String(), "new": c.Constructor().Args,
+	}
+	if len(c.Aliases) > 0 {
+		v["aliases"] = listOf(c.Aliases, word)
+	}
+	switch {
+	case c.NewRaises != "":
+		v["new_raises"] = c.NewRaises
+	case len(c.Threads) > 0:
+		v["before"], v["rounds"], v["check"] = listOf(c.Before, step), int64(c.Rounds), c.Check
+		v["threads"] = listOf(c.Threads, func(calls []corpus.Call) any { return listOf(calls, corpus.Call.Value) })
+	default:
+		v["steps"] = listOf(c.Steps, step)
+	}
+	return v
+}
+
+func listOf[T any](items []T, value func(T) any) []any {
+	list := make([]any, len(items))
+	for i, item := range items {
+		list[i] = value(item)
+	}
+	return list
 }

@@ -39,7 +39,7 @@ func TestList_APatternMissesNoFile(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow")
 	}
-	all, err := loadCases("")
+	all, err := builtInCases()
 	require.NoError(t, err)
 	for _, patterns := range [][]string{
 		{"EB-16", "mess?ge/*-ack-*", "wrong-leave-member"},
@@ -47,7 +47,7 @@ func TestList_APatternMissesNoFile(t *testing.T) {
 	} {
 		want, err := corpus.Select(all, patterns)
 		require.NoError(t, err)
-		got, err := selectCases("", patterns)
+		got, err := sources{}.matching(patterns)
 		require.NoError(t, err)
 		assert.Equal(t, want, got, patterns)
 	}
@@ -58,7 +58,7 @@ func TestShow(t *testing.T) {
 	code, stdout, stderr := conform(t, "show", "wrong-new-capacity-per-partition-0", "event/wrong-leave-member")
 	assert.Zero(t, code, stderr)
 	assert.Regexp(t, `^event/wrong-new-capacity-per-partition-0
-  .* \(EB-04 EB-01, cases/event/wrong-arguments.yaml:\d+\)
+  .* \(EB-01 EB-04, cases/event/wrong-arguments.yaml:\d+\)
       0 new 0 → invalid_argument
 
 event/wrong-leave-member

@@ -42,6 +42,7 @@ func execute(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	root := rootCommand()
 	emptied := emptyOldReports(root, args)
 	defer removeEmpty(emptied)
+	root.PersistentPreRunE = func(cmd *cobra.Command, _ []string) error { return refuseLostValues(cmd.Flags(), args) }
 	root.SetArgs(args)
 	root.SetOut(stdout)
 	root.SetErr(stderr)

@@ -291,11 +291,7 @@ func (f *mutateFlags) system(
 }
 
 func (f *mutateFlags) judge(root string, s mutatedSource) (*mutation.Judge, error) {
-	fsys, err := caseFiles("")
-	if err != nil {
-		return nil, err
-	}
-	all, err := corpus.Load(fsys)
+	all, _, err := sources{}.load()
 	if err != nil {
 		return nil, err
 	}

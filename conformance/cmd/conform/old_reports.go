@@ -16,7 +16,7 @@ import (
 // run's results there, not even a kill. Emptying keeps their links and modes for the new reports. It returns the files.
 func emptyOldReports(root *cobra.Command, args []string) (emptied []string) {
 	cmd, args := cutCommand(root, args)
-	if cmd == nil || slices.ContainsFunc(args, helpFlag.MatchString) {
+	if slices.ContainsFunc(args, helpFlag.MatchString) {
 		return nil
 	}
 	reports, inputs := filesNamed(cmd, args)
@@ -50,23 +50,29 @@ func removeEmpty(names []string) {
 
 var helpFlag = regexp.MustCompile(`^(--help(=.*)?|-v?hv?)$`)
 
-// cutCommand returns the first command that an argument names, or nil, and the other arguments.
+// cutCommand returns the first command that an argument names, and the other arguments. If the command is misspelt or
+// missing, it returns diff or run, because a job may go on with the old report.
 func cutCommand(root *cobra.Command, args []string) (*cobra.Command, []string) {
 	root.InitDefaultHelpCmd() // because "help run" is no run
+	named := func(word string) *cobra.Command {
+		cmd, _, _ := root.Find([]string{word}) // the root for any other word
+		return cmd
+	}
 	for i, word := range args {
-		for _, cmd := range root.Commands() {
-			if cmd.Name() == word {
-				return cmd, slices.Concat(args[:i], args[i+1:])
-			}
+		if cmd := named(word); cmd != root {
+			return cmd, slices.Concat(args[:i], args[i+1:])
 		}
 	}
-	return nil, args
+	root.SuggestionsMinimumDistance = 2
+	if len(args) > 0 && args[0] != "" && slices.Contains(root.SuggestionsFor(args[0]), "diff") {
+		return named("diff"), args[1:]
+	}
+	return named("run"), args
 }
 
 // filesNamed returns the file of each flag that asks for a report, and all that may be an input. It does not use the
 // parser of flags, because that stops at the first mistake.
-func filesNamed(cmd *cobra.Command, args []string) (reports map[string]string, inputs []string) {
-	reports = map[string]string{}
+func filesNamed(cmd *cobra.Command, args []string) (reports, inputs []string) {
 	flag, hasFlags := "", true
 	for _, word := range args {
 		hasFlags = hasFlags && word != "--"
@@ -77,7 +83,7 @@ func filesNamed(cmd *cobra.Command, args []string) (reports map[string]string, i
 			}
 		}
 		if hasFlags && writesReport(cmd, flag) {
-			reports[flag] = word
+			reports = append(reports, word)
 		} else {
 			inputs = append(inputs, word)
 		}

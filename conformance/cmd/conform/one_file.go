@@ -2,7 +2,7 @@ package main
 
 import "io/fs"
 
-// A oneFile is a folder without any other file, so it has no contract of its own.
+// A oneFile is a folder without any other file.
 type oneFile struct {
 	folder fs.FS
 	file   fs.FileInfo

@@ -66,7 +66,8 @@ func TestOverwrite_KnowsOurReports(t *testing.T) {
 		conform(t, "run", "--cases=.", stub(adapter), "--json=j", "--html=h", "--markdown=m", "--badge=b", "--junit=x")
 		check("j", "h", "m", "b", "x")
 	}
-	conform(t, "diff", "j", "j", "--json=dj", "--html=dh", "--markdown=dm", "--badge=db")
+	require.NoError(t, os.WriteFile("old", []byte(contents(t, "j")), 0o600))
+	conform(t, "diff", "old", "j", "--json=dj", "--html=dh", "--markdown=dm", "--badge=db")
 	conform(t, "explain", "--cases=.", "*", "--json=ej", "--html=eh")
 	check("dj", "dh", "dm", "db", "ej", "eh")
 

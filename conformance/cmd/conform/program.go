@@ -24,7 +24,8 @@ arguments that the language cannot express, have no program. For other cases
 without a program, such as those with services, the error says why.`
 
 func programCommand() *cobra.Command {
-	var language, folder string
+	var language string
+	var from sources
 	cmd := &cobra.Command{
 		Use:   "program CASE --language NAME",
 		Short: "print a case as a program that calls the library",
@@ -36,7 +37,7 @@ func programCommand() *cobra.Command {
 			if language == "" {
 				return fmt.Errorf("--language is missing: one of %s", strings.Join(program.Languages(), ", "))
 			}
-			c, err := caseNamed(folder, args[0])
+			c, err := caseNamed(from, args[0])
 			if err != nil {
 				return err
 			}
@@ -49,13 +50,13 @@ func programCommand() *cobra.Command {
 		},
 	}
 	cmd.Flags().StringVar(&language, "language", "", "`NAME` of the language: "+strings.Join(program.Languages(), ", "))
-	addCases(cmd.Flags(), &folder)
+	from.add(cmd.Flags())
 	return cmd
 }
 
 // caseNamed returns the only case that the pattern matches.
-func caseNamed(folder, pattern string) (*corpus.Case, error) {
-	selected, err := selectCases(folder, []string{pattern})
+func caseNamed(from sources, pattern string) (*corpus.Case, error) {
+	selected, err := from.matching([]string{pattern})
 	if err == nil && len(selected) != 1 {
 		err = errors.New(pattern + " matches several cases: name exactly one")
 	}
@@ -67,11 +68,11 @@ func caseNamed(folder, pattern string) (*corpus.Case, error) {
 
 // asProgram returns the command that prints the case as a program in the language of the
 // surface, or "" if there is none.
-func asProgram(surface, folder string, c *corpus.Case) string {
+func asProgram(surface string, from sources, c *corpus.Case) string {
 	if _, err := program.Write(c, languageOf(surface)); err != nil {
 		return ""
 	}
-	return quote(os.Args[0]) + " program --language " + languageOf(surface) + casesFlag(folder) + " " + c.ID
+	return quote(os.Args[0]) + " program --language " + languageOf(surface) + from.flags() + " " + c.ID
 }
 
 func languageOf(surface string) string {
@@ -104,12 +105,4 @@ func (t *targets) program(name string, o runner.Outcome) string {
 	}
 	own := ownSurfaces[slices.Index(namesOf(ownSurfaces), name)]
 	return script(append(comments, "Run it at the root of the repository."), ownCommand(&own), input)
-}
-
-// casesFlag returns the flag for the cases in a folder, or "" for the built-in ones.
-func casesFlag(folder string) string {
-	if folder == "" {
-		return ""
-	}
-	return " --cases " + quote(folder)
 }

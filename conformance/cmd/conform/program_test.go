@@ -32,9 +32,9 @@ func TestProgram_Refuses(t *testing.T) {
 
 // The report of a failure names the command only for the project's own surfaces.
 func TestRun_FailureNamesTheProgram(t *testing.T) {
-	c, err := caseNamed("../../kit/testdata/fail", "fail-another-offset")
+	c, err := caseNamed(sources{"../../kit/testdata/fail"}, "fail-another-offset")
 	require.NoError(t, err)
-	f := runFlags{cases: "../../kit/testdata/fail", targets: targets{timeout: defaultTimeout, adapters: []string{"mine=true", "c=true"}}}
+	f := runFlags{cases: sources{"../../kit/testdata/fail"}, targets: targets{timeout: defaultTimeout, adapters: []string{"mine=true", "c=true"}}}
 	program := func(surface string) string { return f.programCommand(surface, c) }
 	assert.Contains(t, program("python"), " program --language python --cases ../../kit/testdata/fail fail-another-offset")
 	assert.Contains(t, program("python-c"), " program --language python --cases ")
@@ -44,7 +44,7 @@ func TestRun_FailureNamesTheProgram(t *testing.T) {
 }
 
 func TestProgramOfAReport(t *testing.T) {
-	c, err := caseNamed("../../kit/testdata/fail", "fail-another-offset")
+	c, err := caseNamed(sources{"../../kit/testdata/fail"}, "fail-another-offset")
 	require.NoError(t, err)
 	var own targets
 	assert.Contains(t, own.program("go", runner.Outcome{Case: c}), "package main")

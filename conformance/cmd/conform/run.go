@@ -127,7 +127,7 @@ const runExample = `  conform run
 type runFlags struct {
 	targets  targets
 	require  []string
-	cases    string
+	cases    sources
 	shuffle  string
 	known    knownFlags
 	rounds   int
@@ -151,7 +151,7 @@ func runCommand() *cobra.Command {
 	flags := cmd.Flags()
 	f.targets.add(flags)
 	flags.StringSliceVar(&f.require, "require", nil, "`NAMES` of systems and features that every surface must have, for example event,batch,threads")
-	addCases(flags, &f.cases)
+	f.cases.add(flags)
 	flags.StringVar(&f.shuffle, "shuffle", "", "run the cases in a random order; a `SEED` repeats an order")
 	flags.Lookup("shuffle").NoOptDefVal = "chance"
 	f.known.add(flags)
@@ -170,9 +170,9 @@ func runCommand() *cobra.Command {
 
 // A plan has what to run. All flags are checked before anything starts.
 type plan struct {
+	selection
 	surfaces []runner.Surface
-	cases    []corpus.Case
-	all      []corpus.Case // the whole corpus
+	known    []runner.Known
 	options  runner.Options
 }
 
@@ -181,18 +181,19 @@ func (f *runFlags) run(cmd *cobra.Command, patterns []string) error {
 	if err != nil {
 		return err
 	}
-	if err := f.files.prepare(cmd, f.known.file()); err != nil {
+	if err := f.files.prepare(cmd, f.known.files()...); err != nil {
 		return err
 	}
 	ctx, stdout := cmd.Context(), cmd.OutOrStdout()
-	run := report.Run{Again: f.again, ProgramCommand: f.programCommand, Program: f.targets.program, Show: quote(os.Args[0]) + " show" + casesFlag(f.cases)}
+	run := report.Run{Again: f.again, ProgramCommand: f.programCommand, Program: f.targets.program, Show: quote(os.Args[0]) + " show" + f.cases.flags()}
 	if p.options.Shuffle {
 		run.Seed = &p.options.Seed
 		if _, err := fmt.Fprintf(stdout, "random order; --shuffle=%d repeats it\n\n", p.options.Seed); err != nil {
 			return err
 		}
 	}
-	run.Partial = len(patterns) > 0 || f.cases != ""
+	run.Partial = len(patterns) > 0 || !f.cases.hasBuiltIn()
+	run.LeftOut = p.leftOut
 	// The kit demands the features of this project's surfaces, so their profiles say nothing that the exit code does not.
 	run.Brief = len(f.targets.adapters) == 0 && !f.verbose && !cmd.Flags().Changed("profile")
 	run.CountRounds = f.share || f.all
@@ -204,24 +205,9 @@ func (f *runFlags) run(cmd *cobra.Command, patterns []string) error {
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
-	ofProfiles, err := inProfiles(p.all, f.targets.profiles)
-	if err != nil {
+	if err := f.conclude(ctx, p, &run, cmd.ErrOrStderr()); err != nil {
 		return err
 	}
-	for i, s := range p.surfaces {
-		s.CheckRequired(&run.Reports[i], ofProfiles)
-	}
-	if f.known.written != "" {
-		if p.options.Known, err = f.known.write(ctx, p, run.Reports, cmd.ErrOrStderr()); err != nil {
-			return err
-		}
-	}
-	run.Stale = runner.Compare(p.options.Known, run.Reports, p.all, f.targets.names())
-	run.Orphans = runner.Orphans(p.options.Known, p.all)
-	if f.targets.areDefault() {
-		run.Reports = withoutUnused(run.Reports)
-	}
-	run.Exit = runner.Exit(run.Reports, run.Stale)
 	if run.Exit == runner.ExitBroken && f.files.baseline != "" {
 		cmd.PrintErrf("%s is not written, because an adapter is broken\n", f.files.baseline)
 		f.files.baseline = ""
@@ -230,6 +216,32 @@ func (f *runFlags) run(cmd *cobra.Command, patterns []string) error {
 		return err
 	}
 	return exitWith(run.Exit)
+}
+
+// conclude compares the reports with what is required and known, and sets the exit code.
+func (f *runFlags) conclude(ctx context.Context, p plan, run *report.Run, notices io.Writer) error {
+	ofProfiles, err := inProfiles(p.all, f.targets.profiles)
+	if err != nil {
+		return err
+	}
+	for i, s := range p.surfaces {
+		s.CheckRequired(&run.Reports[i], ofProfiles)
+		runner.FindSteady(ctx, s, &run.Reports[i], p.known)
+	}
+	if f.known.written != "" {
+		run.NewlyKnown = runner.CountUnexcused(p.known, run.Reports)
+		if p.known, err = f.known.write(ctx, p, run.Reports, notices); err != nil {
+			return err
+		}
+	}
+	run.Stale = runner.Compare(p.known, run.Reports, p.all, f.targets.names())
+	run.Orphans = runner.Orphans(p.known, p.all)
+	run.Unused = p.unused(run.Reports)
+	if f.targets.areDefault() {
+		run.Reports = withoutUnused(run.Reports)
+	}
+	run.SetExit()
+	return ctx.Err()
 }
 
 // withoutUnused removes the surfaces to which no case applies, unless none would be left.
@@ -269,9 +281,10 @@ func (f *runFlags) plan(patterns []string, warnings io.Writer) (p plan, err erro
 	p.options.Complete = f.files.json != "" || f.files.baseline != ""
 	p.options.OverlapTime = overlapTime
 	p.options.ShareRounds = f.share && !f.all && f.rounds == 0
-	if p.options.Known, err = f.known.read(warnings); err != nil {
+	if p.known, err = f.known.read(warnings); err != nil {
 		return p, err
 	}
+	p.options.Known = p.known
 	requirable := slices.Concat(surface.SystemNames(), surface.Features, []string{surface.Threads})
 	if err := noneOf("--require", f.require, requirable); err != nil {
 		return p, err
@@ -288,23 +301,11 @@ func (f *runFlags) plan(patterns []string, warnings io.Writer) (p plan, err erro
 	if f.known.written != "" {
 		p.options = p.options.ExpectingAll(p.surfaces...)
 	}
-	all, err := loadCases(f.cases)
-	if err != nil {
-		return p, err
-	}
-	for i, c := range all {
-		if f.rounds > 0 && len(c.Threads) > 0 {
-			all[i].Rounds = f.rounds
-		}
-	}
-	p.all = all
-	p.cases, err = corpus.Select(all, patterns)
-	if err != nil && f.shuffle == "chance" {
+	p.selection, err = f.cases.choose(patterns, f.targets.profiles, anyCase)
+	if err != nil && f.shuffle == "chance" && len(patterns) > 0 {
 		err = fmt.Errorf("%w (the seed needs an equals sign: --shuffle=42)", err)
 	}
-	if err == nil {
-		p.cases, err = inProfiles(p.cases, f.targets.profiles)
-	}
+	p.setRounds(f.rounds)
 	return p, err
 }
 
@@ -332,7 +333,7 @@ func (f *runFlags) programCommand(surface string, c *corpus.Case) string {
 
 // again returns the command that runs only this case on this surface.
 func (f *runFlags) again(surface string, c *corpus.Case) string {
-	command := quote(os.Args[0]) + " run " + f.targets.flag(surface) + casesFlag(f.cases)
+	command := quote(os.Args[0]) + " run " + f.targets.flag(surface) + f.cases.flags()
 	if f.targets.timeout != defaultTimeout {
 		command += " --timeout " + f.targets.timeout.String()
 	}

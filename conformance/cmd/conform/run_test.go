@@ -111,8 +111,8 @@ func TestRun_NoFalseGreen(t *testing.T) {
 		says string
 	}{
 		{"it makes no calls at the same time", []string{stub("faithful"), "concurrent-create-*"}, runner.ExitIncomplete, "no case ran on faithful"},
-		{"its overlap is made up", []string{stub("in-turn"), "concurrent-create-*"}, runner.ExitIncomplete, "only 0 of "},
-		{"its overlap is made up in few rounds", []string{stub("in-turn"), "--rounds=3", "concurrent-create-*"}, runner.ExitIncomplete, " in 3 histories"},
+		{"its overlap is made up", []string{stub("in-turn"), "concurrent-create-*"}, runner.ExitIncomplete, "met in only 0 of "},
+		{"its overlap is made up in few rounds", []string{stub("in-turn"), "--rounds=3", "concurrent-create-*"}, runner.ExitIncomplete, " histories instead of 1"},
 		{"each of its errors is the expected one", []string{stub("blurred"), pass}, runner.ExitBroken, "it reports StubError, its error for invalid_argument, for an operation that does not exist"},
 		{"a system is missing", []string{stub("message"), pass, "--require=message,event"}, runner.ExitBroken, "its hello lacks event"},
 		{"threads are missing", []string{stub("faithful"), pass, "--require=batch,threads"}, runner.ExitBroken, `its hello has "serial": true`},
@@ -141,7 +141,7 @@ func TestRun_RequiredFeatureWhoseCasesCannotRun(t *testing.T) {
 	assert.Contains(t, out, "null_strings is required, but none of its cases can run: for example, skipped also needs redeliver\n")
 	code, out = run(head+skipped, "plain")
 	assert.Equal(t, runner.ExitOK, code, out)
-	code, out = run(head+skipped+runnable, "plain", "skipped")
+	code, out = run(head+skipped+runnable, "[ps]*")
 	assert.Equal(t, runner.ExitOK, code, out)
 	code, out = run(head+skipped+runnable, "--profile=core,subscriptions")
 	assert.Equal(t, runner.ExitBroken, code, out)
@@ -193,7 +193,7 @@ func TestOutsideACheckout(t *testing.T) {
 	for _, name := range namesOf(surface.Surfaces) {
 		assert.Contains(t, out, "BROKEN adapter of "+name)
 	}
-	assert.Contains(t, out, "run "+surface.BuildCommand+" --surface go, which builds it")
+	assert.Contains(t, out, "installed outside a checkout, so it lacks this project's surfaces: in a checkout, run "+surface.BuildCommand+" --surface go\n")
 }
 
 func TestRun_FailureCanBeRunAgain(t *testing.T) {
@@ -203,7 +203,7 @@ func TestRun_FailureCanBeRunAgain(t *testing.T) {
 	command, _, _ := strings.Cut(again, "\n")
 	assert.True(t, strings.HasSuffix(command, " --cases ../../kit/testdata/fail fail-another-offset"), command)
 	assert.Contains(t, command, " run --adapter "+quote("faithful="+adaptertest.Line("faithful")))
-	assert.Contains(t, out, "(EB-05, ../../kit/testdata/fail/event.yaml:4)")
+	assert.Contains(t, out, "(EB-05 MY-01, ../../kit/testdata/fail/event.yaml:4)")
 	assert.Contains(t, out, " show --cases ../../kit/testdata/fail CASE\n")
 }
 

@@ -10,7 +10,7 @@ import (
 )
 
 func showCommand() *cobra.Command {
-	var folder string
+	var from sources
 	cmd := &cobra.Command{
 		Use:   "show CASE...",
 		Short: "print cases with all their calls",
@@ -24,14 +24,14 @@ works for the cases that conform makes from a good call, like wrong-ack-offset.`
   conform show --cases ./my-cases 'event/*'`,
 		Args: cobra.MinimumNArgs(1),
 		RunE: func(cmd *cobra.Command, patterns []string) error {
-			selected, err := selectCases(folder, patterns)
+			selected, err := from.matching(patterns)
 			if err != nil {
 				return err
 			}
 			return printCases(cmd.OutOrStdout(), selected, report.Calls)
 		},
 	}
-	addCases(cmd.Flags(), &folder)
+	from.add(cmd.Flags())
 	return cmd
 }
 

@@ -124,7 +124,12 @@ func (t target) missing() error {
 		return nil
 	}
 	for _, path := range t.own.Files() {
-		if _, err := os.Stat(filepath.Join(t.command.Dir, path)); err != nil {
+		switch _, err := os.Stat(filepath.Join(t.command.Dir, path)); {
+		case err == nil:
+		case !isCheckout(t.command.Dir):
+			return fmt.Errorf("this conform is installed outside a checkout, so it lacks this project's surfaces: "+
+				"in a checkout, run %s --surface %s", surface.BuildCommand, t.name)
+		default:
 			return fmt.Errorf("%s is missing in %s: in a checkout, run %s --surface %s, "+
 				"which builds it together with this program", path, t.command.Dir, surface.BuildCommand, t.name)
 		}

@@ -9,7 +9,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -23,7 +22,7 @@ func TestLint_NoQuadraticCost(t *testing.T) {
 	}
 	cost := func(file, contract string) time.Duration {
 		begin := processorTime(t)
-		_, _ = corpus.Lint(files("a.yaml", file, "CONTRACT.md", contract), nil, nil)
+		_ = lint(files("a.yaml", file, "CONTRACT.md", contract), nil)
 		return processorTime(t) - begin
 	}
 	linear := cost(head+"spec: [EB-01], steps: ["+strings.Repeat("{call: [topics], returns: []},", 30_000)+"]}]}", "EB-01")

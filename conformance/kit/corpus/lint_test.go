@@ -1,6 +1,8 @@
 package corpus_test
 
 import (
+	"errors"
+	"io/fs"
 	"testing"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
@@ -51,12 +53,18 @@ func TestReadContract_Refused(t *testing.T) {
 	}
 }
 
+// lint checks a folder with a contract of its own.
+func lint(folder, tree fs.FS) error {
+	cases, err := corpus.Load(folder)
+	if err != nil {
+		return err
+	}
+	own, err := corpus.ReadContract(folder)
+	return errors.Join(err, corpus.Lint(cases, own, nil, tree))
+}
+
 func TestLint(t *testing.T) {
-	proofs, err := corpus.Lint(files("CONTRACT.md", contract, "a.yaml", fileWith("one", "two")), nil, tree)
-	require.NoError(t, err)
-	require.Len(t, proofs, 2)
-	assert.Equal(t, []string{"one", "two"}, idsOf(proofs[0].Cases))
-	assert.Empty(t, proofs[1].Cases)
+	assert.NoError(t, lint(files("CONTRACT.md", contract, "a.yaml", fileWith("one", "two")), tree))
 }
 
 func TestLint_Refused(t *testing.T) {
@@ -69,26 +77,23 @@ func TestLint_Refused(t *testing.T) {
 		{"CONTRACT.md:2: clause EB-01: broker/b_test.go TestA: open broker/b_test.go", "EB-01 a\nProved by: broker/b_test.go TestA\n"},
 		{"CONTRACT.md:2: clause EB-01: a.sh x: only tests in Go and Python can be checked", "EB-01 a\nProved by: a.sh x\n"},
 	} {
-		_, err := corpus.Lint(files("CONTRACT.md", row.contract, "a.yaml", cases), nil, tree)
+		err := lint(files("CONTRACT.md", row.contract, "a.yaml", cases), tree)
 		assert.ErrorContains(t, err, row.problem)
 	}
 }
 
 // A corpus elsewhere need not cover a contract that is not its own.
 func TestLint_AgainstAnotherContract(t *testing.T) {
-	other := files("CONTRACT.md", "EB-01 a\nEB-02 b\nEB-03† c\n")
-	proofs, err := corpus.Lint(files("a.yaml", fileWith("one")), other, nil)
+	cases, err := corpus.Load(files("a.yaml", fileWith("one")))
 	require.NoError(t, err)
-	assert.Len(t, proofs, 3)
-
-	_, err = corpus.Lint(files("a.yaml", fileWith("one")), files("CONTRACT.md", "EB-02 b\n"), nil)
+	require.NoError(t, corpus.Lint(cases, nil, []corpus.Clause{{ID: "EB-01"}, {ID: "EB-02"}, {ID: "EB-03", Dagger: true}}, nil))
+	err = corpus.Lint(cases, nil, []corpus.Clause{{ID: "EB-02"}}, nil)
 	assert.ErrorContains(t, err, "a.yaml:3: case one: the contract has no clause EB-01")
 }
 
 // Without a tree, Lint does not check that the tests exist.
 func TestLint_WithoutTree(t *testing.T) {
-	_, err := corpus.Lint(files("CONTRACT.md", contract, "a.yaml", fileWith("one")), nil, nil)
-	assert.NoError(t, err)
+	assert.NoError(t, lint(files("CONTRACT.md", contract, "a.yaml", fileWith("one")), nil))
 }
 
 func TestReadContract_WithExtensions(t *testing.T) {

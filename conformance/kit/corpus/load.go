@@ -1,6 +1,7 @@
 package corpus
 
 import (
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -13,9 +14,9 @@ import (
 	"github.com/eventbroker/eventbroker/broker/textfile"
 )
 
-// Load reads the cases of all files *.yaml and *.yml in a folder tree, in the order of the
-// files' names, and adds those for lanes and wrong arguments. It passes over hidden files and folders, and
-// editors' backups. Any other file with a similar name, such as a.yaml.txt, is an error, because its
+// Load reads the cases of all files *.yaml, *.yml and *.json in a folder tree, in the order of the files' names, and
+// adds those for lanes and wrong arguments. It passes over hidden files and folders, editors' backups, and JSON that is
+// meant for something else. Any other file with a similar name, such as a.yaml.txt, is an error, because its
 // cases would be missed. So is a corpus without cases. The error joins a [*Problem] for each mistake.
 func Load(fsys fs.FS) ([]Case, error) {
 	return load(fsys, func(string) bool { return true })
@@ -47,12 +48,12 @@ func load(fsys fs.FS, isNeeded func(name string) bool) ([]Case, error) {
 	onLanes, lanesErr := deriveLanes(cases)
 	cases = append(cases, onLanes...)
 	derived := deriveWrongArguments(cases)
-	problems = append(problems, err, lanesErr, checkIDs(slices.Concat(cases, derived)))
+	problems = append(problems, err, lanesErr, CheckIDs(slices.Concat(cases, derived)))
 	if err := errors.Join(problems...); err != nil {
 		return nil, err
 	}
 	if len(cases) == 0 {
-		return nil, errors.New("the corpus has no cases in files *.yaml or *.yml")
+		return nil, errors.New("the corpus has no cases in files *.yaml, *.yml or *.json")
 	}
 	cases = append(cases, withoutRepeats(derived)...)
 	for i := range cases {
@@ -92,22 +93,39 @@ func loadEntry(fsys fs.FS, name string, entry fs.DirEntry) ([]Case, error) {
 	case entry.IsDir() || !looksLikeCases(name):
 		return nil, nil
 	case !caseFile.MatchString(name):
-		return nil, &Problem{name, 0, "not read as cases: their files end in .yaml or .yml; rename or remove it"}
+		return nil, &Problem{name, 0, "not read as cases: their files end in .yaml, .yml or .json; rename or remove it"}
 	}
-	return ReadFile(fsys, name)
+	data, err := readFile(fsys, name)
+	if err != nil || (strings.EqualFold(path.Ext(name), ".json") && isOtherJSON(data)) {
+		return nil, err
+	}
+	return parse(name, data)
+}
+
+// isOtherJSON reports whether a file is an emptied report, a report, a saved history, or an object without any key of a
+// case file, such as a schema. All else must be read, so that a mistake in a case file shows.
+func isOtherJSON(data []byte) bool {
+	var keys map[string]json.RawMessage
+	if json.Unmarshal(data, &keys) != nil {
+		return len(data) == 0
+	}
+	if keys["system"] != nil {
+		return keys["calls"] != nil && keys["cases"] == nil
+	}
+	return keys["cases"] == nil || keys["format"] != nil
 }
 
 // looksLikeCases also accepts orders.yaml.txt.
 func looksLikeCases(name string) bool {
 	base := strings.ToLower(path.Base(name))
-	return strings.Contains(base, ".yaml") || strings.Contains(base, ".yml")
+	return strings.Contains(base, ".yaml") || strings.Contains(base, ".yml") || strings.Contains(base, ".json")
 }
 
 var (
-	caseFile = regexp.MustCompile(`(?i)\.ya?ml$`)
+	caseFile = regexp.MustCompile(`(?i)\.(ya?ml|json)$`)
 
 	// backup matches the end of what editors, merge tools and downloads leave beside a file.
-	backup = regexp.MustCompile(`(?i)\.ya?ml(~|#|\.~\d+~|\.(bak|backup|old|orig|rej|save|sw[a-p]|te?mp)(\.?\d+)?|___jb_\w+|:Zone\.Identifier)$`)
+	backup = regexp.MustCompile(`(?i)\.(ya?ml|json)(~|#|\.~\d+~|\.\d+\.tmp|\.(bak|backup|old|orig|rej|save|sw[a-p]|te?mp)(\.?\d+)?|___jb_\w+|:Zone\.Identifier)$`)
 )
 
 // IsCaseFile reports whether [Load] reads a file with this base name.
@@ -116,8 +134,8 @@ func IsCaseFile(base string) bool { return caseFile.MatchString(base) && !isLeft
 // isLeftover reports whether a file or folder is hidden or a backup.
 func isLeftover(base string) bool { return strings.HasPrefix(base, ".") || backup.MatchString(base) }
 
-// checkIDs refuses an id that two cases have.
-func checkIDs(cases []Case) error {
+// CheckIDs refuses an id that two cases have.
+func CheckIDs(cases []Case) error {
 	var problems []error
 	first := map[string]Case{} // id => its first use
 	for _, c := range cases {

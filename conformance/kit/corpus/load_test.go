@@ -76,13 +76,13 @@ func TestLoad_EncodingsAndLineEnds(t *testing.T) {
 func TestLoad_Refused(t *testing.T) {
 	good := fileWith("one")
 	for problem, fsys := range map[string]map[string]string{
-		"the corpus has no cases":                                                          {"CONTRACT.md": ""},
-		"a.yaml.txt: not read as cases":                                                    {"a.yaml.txt": good, "b.yaml": good},
-		`a\u{a}\u{1b}.yaml:1: the file is empty`:                                           {"a\n\x1b.yaml": ""},
-		"b.yaml:3: id one is used before, a.yaml:3":                                        {"a.yaml": good, "b.yaml": good},
-		"a.yaml:4: id one is used before, a.yaml:3":                                        {"a.yaml": fileWith("one", "one")},
-		"a.yaml:1: the file is empty\nb.yaml:1: the file is empty":                         {"a.yaml": "", "b.yaml": "# nothing\n", "c.yaml": good},
-		"a.yaml:2: unknown key \"x\": there are system, cases\na.yaml:1: cases is missing": {"a.yaml": "system: event\nx: y"},
+		"the corpus has no cases":                                  {"CONTRACT.md": ""},
+		"a.yaml.txt: not read as cases":                            {"a.yaml.txt": good, "b.yaml": good},
+		`a\u{a}\u{1b}.yaml:1: the file is empty`:                   {"a\n\x1b.yaml": ""},
+		"b.yaml:3: id one is used before, a.yaml:3":                {"a.yaml": good, "b.yaml": good},
+		"a.yaml:4: id one is used before, a.yaml:3":                {"a.yaml": fileWith("one", "one")},
+		"a.yaml:1: the file is empty\nb.yaml:1: the file is empty": {"a.yaml": "", "b.yaml": "# nothing\n", "c.yaml": good},
+		"a.yaml:2: unknown key \"x\": there are system, cases; the kit ignores $schema, and keys that begin with x-\na.yaml:1: cases is missing": {"a.yaml": "system: event\nx: y"},
 	} {
 		var list []string
 		for name, content := range fsys {

@@ -82,9 +82,9 @@ func TestLoad_LeavesOutOnlyRepeats(t *testing.T) {
 
 func TestLint_OperationWithoutWrongArguments(t *testing.T) {
 	folder := files("CONTRACT.md", "EB-04 a\nEB-02 b\nEB-05 c\nEB-17 d\nEB-01 e\nEB-03 f\nEB-20 g\nEB-21 h\n", "a.yaml", wrongArguments)
-	_, err := corpus.Lint(folder, nil, nil)
+	err := lint(folder, nil)
 	require.NoError(t, err, "the corpus of a user may be older than an operation")
-	_, err = corpus.Lint(folder, nil, files())
+	err = lint(folder, files())
 	assert.ErrorContains(t, err, "a.yaml:3: case wrong-arguments: add a step that calls ack with good arguments")
 	assert.NotContains(t, err.Error(), "calls publish with")
 }

@@ -1,0 +1,123 @@
+package main
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/eventbroker/eventbroker/conformance/kit/runner"
+	"github.com/stretchr/testify/assert"
+)
+
+const (
+	eventHead   = "system: event\ncases:\n"
+	failingJSON = `{"system": "event", "cases": [{"id": "one", "spec": ["MY-01"], "why": "b", "new": [1], "new_raises": "invalid_argument"}]}`
+	strictCase  = "  - {id: limit, spec: [EB-01], why: b, new: [1, {max_payload: -1}], new_raises: invalid_argument}\n"
+	threadsCase = "  - {id: race, spec: [EB-15], why: b, new: [1], threads: [[[create, t, 1]], [[create, t, 1]]], rounds: 1, check: linearizable}\n"
+)
+
+func TestNoInputIsDropped(t *testing.T) {
+	inFolderWith(t, map[string]string{
+		"bad.yaml": failingCase, "good.yaml": eventHead + passingCase, "copy.yaml": eventHead + passingCase,
+		"strict.yaml": eventHead + strictCase, "threads.yaml": eventHead + threadsCase, "mixed.yaml": eventHead + passingCase + strictCase,
+		"both/a.json": failingJSON, "both/b.yaml": eventHead + passingCase,
+		"both/schema.json": `{"type": "object"}`, "both/emptied.json": "", "both/report.json": `{"format": 1, "cases": []}`,
+		"both/history.json": `{"system": "event", "new": [1], "calls": []}`,
+		"typo/a.json":       strings.Replace(failingJSON, "cases", "case", 1), "typo/b.yaml": eventHead + passingCase,
+		"cut/a.json": failingJSON[:50], "cut/b.yaml": eventHead + passingCase,
+		"one.txt": "one faithful fail r", "none.txt": "# nothing",
+	})
+	for _, tc := range []struct {
+		flags string
+		code  int
+		says  string
+	}{
+		{"--cases bad.yaml --cases good.yaml", runner.ExitFailed, "1 of 2 cases passed"},
+		{"--cases bad.yaml --cases good.yaml", runner.ExitFailed, " --cases bad.yaml --cases good.yaml one\n"},
+		{"--cases both", runner.ExitFailed, "1 of 2 cases passed"},
+		{"--cases both/a.json", runner.ExitFailed, "0 of 1 cases passed"},
+		{"--cases both/schema.json --cases good.yaml", runner.ExitUsage, "both/schema.json:1: "},
+		{"--cases typo", runner.ExitUsage, `typo/a.json:1: unknown key "case"`},
+		{"--cases cut", runner.ExitUsage, "cut/a.json:1: "},
+		{"--cases good.yaml --cases copy.yaml", runner.ExitUsage, "copy.yaml:3: id two is used before, good.yaml:3"},
+		{"--cases good.yaml --cases=", runner.ExitUsage, "--cases: the value is empty"},
+		{"--cases good.yaml --require=", runner.ExitUsage, "--require: the value is empty"},
+		{"--cases good.yaml --cases strict.yaml --profile core", runner.ExitUsage, "strict.yaml: --profile core leaves no case"},
+		{"--cases mixed.yaml --profile core two limit", runner.ExitUsage, "limit: --profile core leaves no case"},
+		{"--cases mixed.yaml --profile core", runner.ExitOK, "1 of your cases outside --profile"},
+		{"--cases mixed.yaml --profile core --profile strict", runner.ExitOK, "2 of 2 cases passed"},
+		{"--cases good.yaml --cases threads.yaml", runner.ExitIncomplete, "NOT RUN  threads.yaml: "},
+		{"--cases good.yaml --cases threads.yaml two race", runner.ExitIncomplete, "NOT RUN  race: "},
+		{"--cases bad.yaml --known-failing one.txt --known-failing none.txt", runner.ExitOK, "1 known"},
+		{"--cases bad.yaml --known-failing none.txt --known-failing one.txt --known-failing one.txt", runner.ExitStale, "line 1 of one.txt"},
+		{"--cases good.yaml --junit 1.xml --junit 2.xml", runner.ExitUsage, `--junit: takes one value, but has "1.xml" and "2.xml"`},
+		{"--cases good.yaml --fail-fast --fail-fast=false", runner.ExitUsage, "--fail-fast: takes one value"},
+		{"--cases good.yaml -v --verbose", runner.ExitOK, "ok: "},
+	} {
+		code, out, stderr := conform(t, append(strings.Fields("run "+tc.flags), stub("faithful"))...)
+		assert.Equal(t, tc.code, code, tc.flags)
+		assert.Contains(t, out+stderr, tc.says, tc.flags)
+	}
+}
+
+func TestEveryCommandRefusesASecondValue(t *testing.T) {
+	for _, line := range []string{
+		"fuzz --seed 1 --seed 2", "check --save a --save b", "diff a b --html c --html d", "program a --language c --language go",
+	} {
+		code, _, stderr := conform(t, strings.Fields(line)...)
+		assert.Equal(t, runner.ExitUsage, code, line)
+		assert.Contains(t, stderr, "takes one value", line)
+	}
+}
+
+func TestOwnCasesBesideTheBuiltInOnes(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
+	inFolderWith(t, map[string]string{"mine/a.yaml": eventHead + passingCase, "bad.yaml": failingCase})
+	run := []string{"run", stub("faithful"), "--profile=core", "--cases=built-in", "--cases=mine"}
+	code, out, _ := conform(t, run...)
+	assert.Equal(t, runner.ExitOK, code, out)
+	assert.Regexp(t, `(?m)^core +\d{3}/\d{3} +pass without threads$`, out)
+	code, _, _ = conform(t, append(run, "--cases=bad.yaml")...)
+	assert.Equal(t, runner.ExitFailed, code)
+
+	inFolderWith(t, map[string]string{"built-in/a.yaml": failingCase})
+	code, _, stderr := conform(t, "list", "--cases=built-in")
+	assert.Equal(t, runner.ExitUsage, code)
+	assert.Contains(t, stderr, "write ./built-in")
+}
+
+func TestWrongCaseIsNotBlamedOnTheBroker(t *testing.T) {
+	const head = eventHead + "  - id: a\n    spec: [EB-02]\n    why: b\n"
+	for body, says := range map[string]string{
+		"    new: [1]\n    steps:\n      - {call: [create, t, 1], returns: true}\n      - {call: [create, t, 1], returns: true}\n": "x.yaml:9: " +
+			"case a is wrong: it says that step 2 (create) should return true, but it returned false in the reference model\n",
+		"    new: [0]\n    steps: [{call: [create, t, 1], returns: true}]\n": "x.yaml:3: case a is wrong: it says that the constructor",
+		"    new: [1]\n    before: [{call: [create, t, 0], returns: true}]\n    threads: [[[topics]], [[topics]]]\n" +
+			"    rounds: 1\n    check: linearizable\n": "(invalid argument: partition_count: 0 is outside 1 through 64)",
+	} {
+		folder := folderWith(t, head+body)
+		for _, args := range [][]string{{"lint", folder}, {"run", "--cases", folder, stub("threads")}} {
+			code, out, stderr := conform(t, args...)
+			assert.Equal(t, runner.ExitUsage, code, body)
+			assert.Empty(t, out)
+			assert.Contains(t, stderr, says)
+		}
+	}
+}
+
+// A real broker has the record when the wait ends, but the model has no time.
+func TestLint_CaseThatWaits(t *testing.T) {
+	code, _, stderr := conform(t, "lint", folderWith(t, eventHead+`  - {id: a, spec: [EX-12], why: b, new: [1], steps: [
+    {call: [create, t, 1], returns: true}, {call: [join, t, g, m], returns: [0]},
+    {call: [send, t, a, {time: 5, delay: 10}], returns: {partition: 0, offset: -2}},
+    {call: [next, t, g, m, [], 1, 5000], returns: {settled: [], records: [
+      {topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {time: 5, key: "", headers: []}}]}}]}`))
+	assert.Zero(t, code, stderr)
+}
+
+func TestLint_ContractOfYourOwn(t *testing.T) {
+	inFolderWith(t, map[string]string{"mine/a.yaml": failingCase + passingCase, "mine/CONTRACT.md": "MY-01 a\n", "b.yaml": eventHead + strictCase})
+	_, out, stderr := conform(t, "lint", "mine", "b.yaml")
+	assert.Equal(t, "ok: 3 of 3 cases are valid\n", out, stderr)
+}
