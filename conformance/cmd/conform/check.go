@@ -135,12 +135,12 @@ func (f *checkFlags) run(ctx context.Context, stdout io.Writer, patterns []strin
 		}
 	}
 	said, err := f.report(reports)
-	run := runOf(f.again, reports...)
+	run := f.runOf(f.again, reports...)
 	if ctx.Err() == nil {
 		run.Unused = chosen.unused(reports)
 		run.SetExit()
 		said += report.NotRun(run.Unused)
-		err = errors.Join(err, f.files.writeRun(run, f.cases))
+		err = errors.Join(err, f.files.writeRun(run))
 	}
 	_, failed := io.WriteString(stdout, said)
 	if err := errors.Join(err, failed); err != nil {

@@ -87,12 +87,12 @@ func (f *checkFlags) saveHistory(r runner.Report, o runner.Outcome) ([]string, e
 	}
 	r.Outcomes = []runner.Outcome{o}
 	page := reportFiles{html: name + ".html", commit: f.files.commit}
-	return []string{name + ".json", page.html}, page.writeRun(runOf(f.again, r), f.cases)
+	return []string{name + ".json", page.html}, page.writeRun(f.runOf(f.again, r))
 }
 
 // runOf returns a run of concurrent cases.
-func runOf(again func(string, *corpus.Case) string, reports ...runner.Report) report.Run {
-	return report.Run{Reports: reports, Exit: runner.Exit(reports, nil), Again: again, Partial: true}
+func (f *checkFlags) runOf(again func(string, *corpus.Case) string, reports ...runner.Report) report.Run {
+	return report.Run{Reports: reports, Contract: f.cases.contract(), Exit: runner.Exit(reports, nil), Again: again, Partial: true}
 }
 
 // writeTallies writes a table with a line for each surface and system or case.
@@ -142,10 +142,10 @@ func (f *checkFlags) checkSaved(cmd *cobra.Command, patterns []string) error {
 		fmt.Fprint(cmd.OutOrStdout(), said)
 		r.Outcomes, files[o.Case] = append(r.Outcomes, o), file
 	}
-	run := runOf(func(_ string, c *corpus.Case) string {
+	run := f.runOf(func(_ string, c *corpus.Case) string {
 		return commandLine([]string{os.Args[0], "check", "--history", files[c]})
 	}, r)
-	if err := f.files.writeRun(run, nil); err != nil {
+	if err := f.files.writeRun(run); err != nil {
 		return err
 	}
 	return exitWith(run.Exit)

@@ -137,8 +137,8 @@ func (f *reportFiles) write(d *report.Document) error {
 	return errors.Join(f.writeFile(f.html, d.HTML), f.writeFile(f.json, d.JSON), f.writeFile(f.markdown, d.Markdown), f.writeFile(f.badge, d.Badge))
 }
 
-// writeRun writes the reports of a run of these cases.
-func (f *reportFiles) writeRun(run report.Run, cases sources) error {
+// writeRun writes the reports of a run.
+func (f *reportFiles) writeRun(run report.Run) error {
 	err := f.writeFile(f.junit, func(w io.Writer) error { return report.JUnit(w, run) })
 	err = errors.Join(err, f.writeFile(f.baseline, func(w io.Writer) error { return report.Baseline(w, run, version) }))
 	if !f.needsDocument() {
@@ -150,7 +150,7 @@ func (f *reportFiles) writeRun(run report.Run, cases sources) error {
 		out, _ := exec.Command("git", "describe", "--always", "--dirty", "--exclude=*").Output() // without Git, reports have no commit
 		from.Commit = strings.TrimSpace(string(out))
 	}
-	return errors.Join(err, f.write(report.NewDocument(run, from, cases.contract())))
+	return errors.Join(err, f.write(report.NewDocument(run, from)))
 }
 
 // writeFile does nothing if the name is "".

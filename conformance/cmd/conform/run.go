@@ -193,7 +193,7 @@ func (f *runFlags) run(cmd *cobra.Command, patterns []string) error {
 		}
 	}
 	run.Partial = len(patterns) > 0 || !f.cases.hasBuiltIn()
-	run.LeftOut = p.leftOut
+	run.LeftOut, run.Contract = p.leftOut, f.cases.contract()
 	// The kit demands the features of this project's surfaces, so their profiles say nothing that the exit code does not.
 	run.Brief = len(f.targets.adapters) == 0 && !f.verbose && !cmd.Flags().Changed("profile")
 	run.CountRounds = f.share || f.all
@@ -212,7 +212,7 @@ func (f *runFlags) run(cmd *cobra.Command, patterns []string) error {
 		cmd.PrintErrf("%s is not written, because an adapter is broken\n", f.files.baseline)
 		f.files.baseline = ""
 	}
-	if err := errors.Join(f.files.writeRun(run, f.cases), report.Text(stdout, run, f.verbose)); err != nil {
+	if err := errors.Join(f.files.writeRun(run), report.Text(stdout, run, f.verbose)); err != nil {
 		return err
 	}
 	return exitWith(run.Exit)

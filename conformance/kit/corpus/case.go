@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/profile"
+	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 	"github.com/eventbroker/eventbroker/conformance/kit/wire"
 )
 
@@ -57,6 +58,11 @@ func (c *Case) Sequence() []Step { return slices.Concat(c.Before, c.Steps) }
 
 // IsRandom reports whether the case is concurrent, and its threads are not in the corpus.
 func (c *Case) IsRandom() bool { return c.Check != "" && len(c.Threads) == 0 }
+
+// HasThreads reports whether the case is concurrent, or runs on pub-sub's threads.
+func (c *Case) HasThreads() bool {
+	return c.Check != "" || slices.Contains(c.Needs, surface.PubSubThreads)
+}
 
 // Calls returns the number of calls in the case, without the constructor.
 func (c *Case) Calls() int {

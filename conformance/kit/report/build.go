@@ -15,8 +15,8 @@ import (
 // mostProgram limits the bytes of a program. A case may publish payloads of 1 MiB.
 const mostProgram = 64 << 10
 
-// NewDocument returns the report of a run. The contract may be nil.
-func NewDocument(run Run, origin Origin, contract []corpus.Clause) *Document {
+// NewDocument returns the report of a run.
+func NewDocument(run Run, origin Origin) *Document {
 	d := &Document{Format: format, Exit: run.Exit, Summary: Sum(run), Origin: origin, Seed: run.Seed, Stale: []string{}}
 	var outcomes []runner.Outcome
 	for _, r := range run.Reports {
@@ -31,8 +31,8 @@ func NewDocument(run Run, origin Origin, contract []corpus.Clause) *Document {
 	}
 	d.Clue = clue(outcomes)
 	d.Cases = casesOf(outcomes)
-	d.Clauses = clausesOf(d.Cases, contract)
-	d.addGroups(anyResult)
+	d.Groups = groupsOf(outcomes)
+	d.Clauses = clausesOf(d.Cases, d.Groups, run.Contract)
 	d.Title, d.Tone = d.title()
 	return d
 }
@@ -43,7 +43,7 @@ func Explain(cases []corpus.Case, origin Origin, contract []corpus.Clause) *Docu
 	for i := range cases {
 		d.Cases = append(d.Cases, caseOf(&cases[i], timeline.All))
 	}
-	d.Clauses = clausesOf(d.Cases, contract)
+	d.Clauses = clausesOf(d.Cases, nil, contract)
 	return d
 }
 
@@ -91,10 +91,13 @@ func caseOf(c *corpus.Case, keep timeline.Keep) Case {
 	return out
 }
 
-// clausesOf returns the clauses that the cases test, with the changes of the cases' profiles. Clauses outside the
-// contract come last.
-func clausesOf(cases []Case, contract []corpus.Clause) (clauses []Clause) {
+// clausesOf returns the clauses that the cases test or the groups blame, with the changes of the cases' profiles.
+// Clauses outside the contract come last.
+func clausesOf(cases []Case, groups []Group, contract []corpus.Clause) (clauses []Clause) {
 	tested := map[string]bool{}
+	for _, g := range groups {
+		tested[g.Clause] = true
+	}
 	var profiles profile.Selection
 	for _, c := range cases {
 		if p, _ := profile.Find(c.Profile); !slices.Contains(profiles, p) {

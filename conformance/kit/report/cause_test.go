@@ -22,6 +22,7 @@ func TestText_OneFailureInFullForOneCause(t *testing.T) {
 		c.ID, c.Spec = fmt.Sprint("case-", i), []string{fmt.Sprintf("EB-%02d", i)}
 		got := adapter.Result{Error: "Odd\x1b", Message: fmt.Sprint(i / 4)}
 		d := runner.Divergence{Step: runner.Constructor, Got: got}
+		c.System = []string{"event", "message", "message", "message", "pubsub"}[i] // each constructor has its own clause
 		r.Outcomes = append(r.Outcomes, runner.Outcome{Case: c, Verdict: runner.Fail, Divergence: &d})
 	}
 	got := text(t, runOf(runner.ExitFailed, r), false)

@@ -118,9 +118,8 @@ func (d *Document) Compare(old *Document) error {
 	if slices.ContainsFunc(d.Surfaces, Surface.isBroken) {
 		d.Exit = runner.ExitBroken
 	}
-	d.Groups, d.Clue = nil, ""
-	d.addGroups(isWorse)
-	d.addGroups(anyResult)
+	d.Clue = ""
+	d.splitGroups(isWorse)
 	d.sortByRank(d.Diff.Changes)
 	d.Title = fmt.Sprintf("%d newly failing, %d mended, %d gone", len(d.Diff.of(NewlyFailing)), len(d.Diff.of(Mended)), len(d.Diff.of(Gone)))
 	if newlyKnown > 0 {
@@ -204,6 +203,9 @@ func (d *Document) WriteChanges(w io.Writer) error {
 	var b strings.Builder
 	for _, s := range only(d.Surfaces, Surface.isBroken) {
 		fmt.Fprintf(&b, "BROKEN adapter of %s\n%s", textfile.Printable(s.Name+": "+s.Broken), Stderr(s.Stderr))
+	}
+	if text := d.firstRule(); text != "" && len(d.Diff.of(NewlyFailing)) > 0 {
+		fmt.Fprintf(&b, "%s\n\n", printableText(text))
 	}
 	for _, kind := range Kinds {
 		for _, c := range d.Diff.of(kind) {

@@ -64,7 +64,7 @@ type Name struct {
 
 func (n Name) String() string { return n.System + "/" + n.ID }
 
-// A Group has failed cases that test one clause.
+// A Group has the failed cases that one broken clause explains. They need not name that clause.
 type Group struct {
 	Clause string `json:"clause"`
 	Cases  []Name `json:"cases" jsonschema:"The failure that explains the most comes first."`

@@ -34,7 +34,7 @@ var update = flag.Bool("update", false, "write report.schema.json")
 const green = "#1a7f37"
 
 func document(reports ...runner.Report) *report.Document {
-	return report.NewDocument(runOf(runner.Exit(reports, nil), reports...), report.Origin{Version: "1.2"}, nil)
+	return report.NewDocument(runOf(runner.Exit(reports, nil), reports...), report.Origin{Version: "1.2"})
 }
 
 // verdicts returns a surface with a case for each letter. k is a known failure, and a blank is no case.
@@ -95,7 +95,7 @@ func TestSchema(t *testing.T) {
 
 	resolved, err := schema.Resolve(nil)
 	require.NoError(t, err)
-	d := report.NewDocument(broken(), report.Origin{}, nil)
+	d := report.NewDocument(broken(), report.Origin{})
 	require.NoError(t, d.Compare(document(failing(adapter.Result{}))))
 	for _, text := range []string{written(t, d.JSON), baseline(t, broken().Reports...)} {
 		var instance any
@@ -123,7 +123,7 @@ func TestJSON(t *testing.T) {
 	run := broken()
 	run.Seed = new(uint64)
 	var got report.Document
-	require.NoError(t, json.Unmarshal([]byte(written(t, report.NewDocument(run, report.Origin{}, nil).JSON)), &got))
+	require.NoError(t, json.Unmarshal([]byte(written(t, report.NewDocument(run, report.Origin{}).JSON)), &got))
 	assert.Equal(t, runner.ExitBroken, got.Exit)
 	assert.NotNil(t, got.Seed)
 	assert.Len(t, got.Stale, 1)
@@ -174,7 +174,7 @@ func TestDocument_IsGreenOnlyIfNothingIsMissing(t *testing.T) {
 		{document(verdicts("pi")), report.Warning, "1 of 1 case passed; 1 case has no result", "1/2 passed"},
 		{document(verdicts("n")), report.Warning, "No case ran; 1 does not apply", "0/0 passed, 1 n/a"},
 		{document(verdicts("p"), verdicts("n")), report.Warning, "1 of 1 case passed, counted over 2 surfaces; 1 does not apply; 1 surface ran no case", "1/1 passed, 1 n/a"},
-		{report.NewDocument(stale, report.Origin{}, nil), report.Warning, "1 of 1 case passed; 1 known failure is stale", "1/1 passed"},
+		{report.NewDocument(stale, report.Origin{}), report.Warning, "1 of 1 case passed; 1 known failure is stale", "1/1 passed"},
 		{document(verdicts("p!")), report.Bad, "1 of 1 case passed; 1 adapter is broken", "broken adapter"},
 	} {
 		assert.Equal(t, tc.title, tc.d.Title)
@@ -261,7 +261,9 @@ func TestDocument_ClausesLackTheChangesOfOtherProfiles(t *testing.T) {
 	contract := []corpus.Clause{{ID: "EB-13", Text: "A rule.", Changes: []corpus.Change{{Profile: profile.Strict, Text: "More."}}}}
 	r := failing(adapter.Result{})
 	text := func() string {
-		return report.NewDocument(runOf(runner.ExitFailed, r), report.Origin{}, contract).Clauses[0].Text
+		run := runOf(runner.ExitFailed, r)
+		run.Contract = contract
+		return report.NewDocument(run, report.Origin{}).Clauses[0].Text
 	}
 	assert.Equal(t, "A rule.", text())
 	r.Outcomes[0].Case.Profile = profile.Strict
@@ -274,7 +276,8 @@ func TestDocument_LongCase(t *testing.T) {
 	o.Case.Steps, o.Divergence.Step = slices.Repeat(o.Case.Steps, 100), 299
 	run := runOf(runner.ExitFailed, r)
 	run.Program = func(string, runner.Outcome) string { return strings.Repeat("x", 1<<20) }
-	d := report.NewDocument(run, report.Origin{}, []corpus.Clause{{ID: "EB-01"}, {ID: "EB-13", Section: "Delivery", Text: "A rule."}})
+	run.Contract = []corpus.Clause{{ID: "EB-01"}, {ID: "EB-13", Section: "Delivery", Text: "A rule."}}
+	d := report.NewDocument(run, report.Origin{})
 	result, steps := d.Surfaces[0].Cases[0], d.Cases[0].Timeline.Steps
 	assert.Equal(t, []report.Clause{{ID: "EB-13", Section: "Delivery", Text: "A rule."}}, d.Clauses)
 	assert.Equal(t, []int{300, 300}, []int{*result.Step, steps[len(steps)-1].Number})

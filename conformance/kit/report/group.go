@@ -2,75 +2,66 @@ package report
 
 import (
 	"cmp"
-	"math"
+	"fmt"
 	"slices"
+
+	"github.com/eventbroker/eventbroker/conformance/kit/blame"
+	"github.com/eventbroker/eventbroker/conformance/kit/runner"
 )
 
-// A failure has the facts about a failed case that decide its place in a report.
-type failure struct {
-	name   Name
-	spec   []string
-	weight float64
-}
-
-// weigh returns the failure of a case with its weight, which is high if the failure has few possible
-// causes: the case is short, fails early, and has few clauses and features. Generated cases weigh
-// little, because one bug in their common steps makes all of them fail. An indirect failure, such as a
-// history or a wait in vain, is the hardest to read.
-func weigh(c *Case, wrongStep int, indirect bool) failure {
-	weight := math.Pow(float64((1+c.Calls+wrongStep)*(1+len(c.Needs))), -2) / float64(len(c.Spec))
-	switch {
-	case indirect:
-		weight = 0
-	case c.Copy:
-		weight /= 100
-	}
-	return failure{c.Name, c.Spec, weight}
-}
-
-// groupFailures puts each failure into one group, the heaviest first. The first group belongs to
-// the clause whose failures weigh the most. The remaining failures are grouped in the same way.
-func groupFailures(failures []failure) (groups []Group) {
-	rest := slices.SortedStableFunc(slices.Values(failures), func(a, b failure) int { return cmp.Compare(b.weight, a.weight) })
-	for len(rest) > 0 {
-		var clauses []string // in a tie, the first wins
-		weights := map[string]float64{}
-		for _, f := range rest {
-			for _, clause := range f.spec {
-				clauses = append(clauses, clause)
-				weights[clause] += f.weight
-			}
+func groupsOf(outcomes []runner.Outcome) (groups []Group) {
+	for _, g := range blame.Groups(outcomes) {
+		group := Group{Clause: g.Clause}
+		for _, o := range g.Failures {
+			group.Cases = append(group.Cases, nameOf(o.Case))
 		}
-		g := Group{Clause: slices.MaxFunc(clauses, func(a, b string) int { return cmp.Compare(weights[a], weights[b]) })}
-		belongs := func(f failure) bool { return slices.Contains(f.spec, g.Clause) }
-		for _, f := range only(rest, belongs) {
-			g.Cases = append(g.Cases, f.name)
-		}
-		groups, rest = append(groups, g), slices.DeleteFunc(rest, belongs)
+		groups = append(groups, group)
 	}
 	return groups
 }
 
-// addGroups adds the failures that pass the test to the groups, unless their case is in a group already.
-func (d *Document) addGroups(test func(key) bool) {
-	cases := d.casesByName()
+// splitGroups moves the failures that pass the test into groups of their own, which come first.
+func (d *Document) splitGroups(test func(key) bool) {
+	grouped := map[Name]bool{}
 	for _, g := range d.Groups {
 		for _, name := range g.Cases {
-			delete(cases, name)
+			grouped[name] = true
 		}
 	}
-	var failures []failure
+	isFirst, cases := map[Name]bool{}, d.casesByName()
 	for k, r := range d.results() {
-		if c := cases[r.Name]; c != nil && r.red() && test(k) {
-			step := cmp.Or(r.Step, &c.Calls)
-			failures = append(failures, weigh(c, *step, r.Anomaly != ""))
-			delete(cases, r.Name)
+		isFirst[r.Name] = isFirst[r.Name] || (r.red() && test(k))
+		if r.red() && !grouped[r.Name] { // an unnumbered report has no groups
+			d.Groups, grouped[r.Name] = append(d.Groups, Group{cases[r.Name].Spec[0], []Name{r.Name}}), true
 		}
 	}
-	d.Groups = append(d.Groups, groupFailures(failures)...)
+	var groups []Group
+	for _, first := range []bool{true, false} {
+		for _, g := range d.Groups {
+			if g.Cases = only(g.Cases, func(name Name) bool { return isFirst[name] == first }); len(g.Cases) > 0 {
+				groups = append(groups, g)
+			}
+		}
+	}
+	d.Groups = groups
 }
 
-func anyResult(key) bool { return true }
+// rule returns the number of a clause with a remark, and its text if the report has that.
+func rule(clauses []Clause, id, remark string) string {
+	heading := fmt.Sprintf("%s (%s)", id, remark)
+	if i := slices.IndexFunc(clauses, func(c Clause) bool { return c.ID == id }); i >= 0 && clauses[i].Text != "" {
+		return heading + ": " + clauses[i].Text
+	}
+	return heading
+}
+
+// firstRule returns the clause of the first group, or "" unless the report is red.
+func (d *Document) firstRule() string {
+	if len(d.Groups) == 0 || d.Exit != runner.ExitFailed {
+		return ""
+	}
+	return rule(d.Clauses, d.Groups[0].Clause, "most likely broken")
+}
 
 // ranks numbers the cases from 0: the first case of each group, then the second of each, and so
 // on. Cases outside the groups come last.

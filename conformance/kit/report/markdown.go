@@ -46,6 +46,9 @@ func (d *Document) Markdown(w io.Writer) error {
 		stale = append(stale, code(entry))
 	}
 	writeList(&b, "Stale entries in the list of known failures", stale)
+	if text := d.firstRule(); text != "" {
+		fmt.Fprintf(&b, "\n%s\n", code(strings.Join(strings.Fields(text), " ")))
+	}
 	if d.Clue != "" {
 		fmt.Fprintf(&b, "\n%s\n", d.Clue)
 	}

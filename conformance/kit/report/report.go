@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/eventbroker/eventbroker/broker/textfile"
+	"github.com/eventbroker/eventbroker/conformance/kit/blame"
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/eventbroker/eventbroker/conformance/kit/profile"
 	"github.com/eventbroker/eventbroker/conformance/kit/runner"
@@ -16,12 +17,13 @@ import (
 
 // A Run has the results to report.
 type Run struct {
-	Reports []runner.Report
-	Stale   []runner.Stale
-	Orphans []runner.Stale // known failures that have no case
-	Unused  []string       // sources and patterns that the user has named, and of which no case applies
-	Exit    int
-	Seed    *uint64 // of the shuffle; nil if the cases ran in order
+	Reports  []runner.Report
+	Contract []corpus.Clause // may be nil
+	Stale    []runner.Stale
+	Orphans  []runner.Stale // known failures that have no case
+	Unused   []string       // sources and patterns that the user has named, and of which no case applies
+	Exit     int
+	Seed     *uint64 // of the shuffle; nil if the cases ran in order
 
 	NewlyKnown int // failures that this run has added to the list of known failures
 	LeftOut    int // the user's own cases that are outside the selected profiles
@@ -103,13 +105,13 @@ func Text(w io.Writer, run Run, verbose bool) error {
 }
 
 func writeReport(b *strings.Builder, run Run, r runner.Report, verbose bool) {
-	for _, o := range r.Outcomes {
-		hasIncompleteHistories := o.Verdict == runner.Incomplete && o.Histories != nil
-		if !o.Red() && (verbose || hasIncompleteHistories) {
-			fmt.Fprintf(b, "%s%s\n", headline(r.Surface, o), reason(o))
-		}
+	for _, o := range only(r.Outcomes, func(o runner.Outcome) bool { return verbose && !o.Red() }) {
+		fmt.Fprintf(b, "%s%s\n", headline(r.Surface, o), reason(o))
 	}
 	writeFailures(b, run, r, verbose)
+	for _, o := range only(r.Outcomes, func(o runner.Outcome) bool { return !verbose && incomplete(o) && o.Histories != nil }) {
+		fmt.Fprintf(b, "%s%s\n", headline(r.Surface, o), reason(o))
+	}
 	if text := clue(r.Outcomes); text != "" {
 		fmt.Fprintf(b, "CLUE for %s: %s\n", r.Surface, text)
 	}
@@ -131,17 +133,10 @@ func writeReport(b *strings.Builder, run Run, r runner.Report, verbose bool) {
 // cause is new. It also shows the first wrong order and the first wait in vain, because most cases with threads have
 // the same clause.
 func writeFailures(b *strings.Builder, run Run, r runner.Report, verbose bool) {
-	var failures []failure
-	outcomes := map[Name]runner.Outcome{}
-	for _, o := range only(r.Outcomes, runner.Outcome.Red) {
-		failures = append(failures, weigh(new(factsOf(o.Case)), length(o), o.Illegal != nil || stalled(o)))
-		outcomes[nameOf(o.Case)] = o
-	}
 	shown := map[string]bool{} // causes
-	for _, group := range groupFailures(failures) {
+	for _, group := range blame.Groups(r.Outcomes) {
 		var full, others []runner.Outcome
-		for _, name := range group.Cases {
-			o := outcomes[name]
+		for _, o := range group.Failures {
 			isNew := len(shown) < inFull && !shown[cause(o)]
 			isDue := full == nil || cause(o) == causeOrder || cause(o) == causeStall
 			if verbose || (isNew && isDue) {
@@ -178,9 +173,8 @@ func cause(o runner.Outcome) string {
 func writeGroup(b *strings.Builder, run Run, r runner.Report, clause string, full, others []runner.Outcome) {
 	if full != nil {
 		endParagraph(b)
-	}
-	if n := len(full) + len(others); n > 1 && full != nil {
-		fmt.Fprintf(b, "%s: %d failures\n\n", clause, n)
+		clauses := clausesOf([]Case{factsOf(full[0].Case)}, []Group{{Clause: clause}}, run.Contract)
+		fmt.Fprintf(b, "%s\n\n", printableText(rule(clauses, clause, plural(len(full)+len(others), "failure", "failures"))))
 	}
 	for _, o := range full {
 		b.WriteString(Failure(r.Surface, o, run.next(r, o)))

@@ -64,7 +64,9 @@ func text(t *testing.T, run report.Run, verbose bool) string {
 
 func TestText_Failure(t *testing.T) {
 	got := text(t, runOf(runner.ExitFailed, failing(adapter.Result{Error: "KeyError", Message: "'orders'"})), false)
-	assert.Empty(t, cmp.Diff(`FAIL  event/retry-keeps-the-offset on python
+	assert.Empty(t, cmp.Diff(`EB-13 (1 failure)
+
+FAIL  event/retry-keeps-the-offset on python
   retry must not commit (EB-13, cases/event/retry.yaml:7)
       0 new 2
       1 create orders 1 → true
@@ -228,7 +230,6 @@ ok: 3 of 3 cases passed on 2 surfaces, 1 not applicable
 		"NOT APPLICABLE  event/retry-keeps-the-offset on go (needs null_strings)\n")
 }
 
-// EB-07 has the shortest failure, but the failures of EB-13 together weigh more.
 func TestText_FailuresAreGroupedByClause(t *testing.T) {
 	r := failing(adapter.Result{Value: true})
 	add := func(id, clause string, step int) {
@@ -241,14 +242,16 @@ func TestText_FailuresAreGroupedByClause(t *testing.T) {
 	add("short", "EB-13", 1)
 	add("alone", "EB-07", 0)
 	run := runOf(runner.ExitFailed, r)
-	run.Show = "conform show"
+	run.Show, run.Contract = "conform show", []corpus.Clause{{ID: "EB-13", Text: "A rule."}}
 	got := text(t, run, false)
-	assert.Regexp(t, `(?s)^EB-13: 2 failures
+	assert.Regexp(t, `(?s)^EB-13 \(2 failures\): A rule\.
 
 FAIL  event/short on python
   retry .*python short
 
 FAIL  event/retry-keeps-the-offset on python: Step 3 \(join\) should return \[0\], but returned true\.
+
+EB-07 \(1 failure\)
 
 FAIL  event/alone on python
   retry .*python alone
@@ -267,7 +270,7 @@ func TestText_ManyFailuresGetALineEach(t *testing.T) {
 		o := one.Outcomes[0]
 		c := *o.Case
 		c.ID, c.Spec = fmt.Sprint("case-", i), []string{fmt.Sprintf("MB-%02d", i)}
-		o.Case = &c
+		o.Case, o.Divergence = &c, nil // without a wrong step, only the case names a clause
 		one.Outcomes = append(one.Outcomes, o)
 	}
 	run := runOf(runner.ExitFailed, one)
@@ -285,7 +288,7 @@ func TestText_ManyStepsAreCut(t *testing.T) {
 	r.Outcomes[0].Divergence.Step = 1000
 	got := text(t, runOf(runner.ExitFailed, r), false)
 	assert.Contains(t, got, "       … 971 earlier steps\n    972 join")
-	assert.Less(t, strings.Count(got, "\n"), 53)
+	assert.Less(t, strings.Count(got, "\n"), 55)
 }
 
 // broken returns a run with many kinds of failures.

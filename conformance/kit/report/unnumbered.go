@@ -45,7 +45,7 @@ func (d *Document) completeUnnumbered(data []byte) error {
 			}
 		}
 	}
-	d.Clauses = clausesOf(d.Cases, nil)
+	d.Clauses = clausesOf(d.Cases, nil, nil)
 	return nil
 }
 

@@ -3,8 +3,8 @@
 // accept a broker with the same fault. If the fault breaks a clause of the core, the case must
 // name this clause: otherwise a report would show the broken clause as passed.
 //
-// If faults A and B break the same clause, and every case that detects A also detects B, then B is
-// unnecessary and not listed. The test TestImpliedFaults finds such faults.
+// If every case that detects fault A also detects fault B, and both are outside the core, then B is unnecessary and not
+// listed. The test TestImpliedFaults finds such faults. The faults of the core also measure package blame.
 package faults
 
 import (

@@ -116,13 +116,14 @@ func TestEveryFaultInAListIsCaught(t *testing.T) {
 	}
 }
 
-var findImplied = flag.Bool("implied", false, "run TestImpliedFaults, which takes some minutes")
+var strength = flag.Bool("strength", false, "also run the tests of ci/strength, which take some minutes")
 
-// A fault is superfluous if every case that catches another fault of the same clause also catches this one.
+// A fault outside the core is superfluous if every case that catches another fault also catches this one.
 func TestImpliedFaults(t *testing.T) {
-	if !*findImplied {
-		t.Skip("needs the flag -implied")
+	if !*strength {
+		t.Skip("needs the flag -strength")
 	}
+	all := slices.DeleteFunc(slices.Clone(all[len(faults.Lenient()):]), func(f faults.Broken) bool { return f.Breaks != "" })
 	cases := sequentialCases(t)
 	caught := make([]map[string]bool, len(all)) // the cases that catch each fault
 	t.Run("run", func(t *testing.T) {
@@ -130,23 +131,18 @@ func TestImpliedFaults(t *testing.T) {
 			caught[i] = map[string]bool{}
 			t.Run(fault.What, func(t *testing.T) {
 				t.Parallel()
-				catches := isCaught
-				if fault.Breaks != "" {
-					catches = isCaughtInCore
-				}
 				for _, c := range cases {
-					if catches(fault, &c) {
+					if isCaught(fault, &c) {
 						caught[i][c.ID] = true
 					}
 				}
 			})
 		}
 	})
-	for i := len(faults.Lenient()); i < len(all); i++ { // those before come from a table
+	for i := range all {
 		for j := range all {
 			isEqual := len(caught[i]) == len(caught[j])
-			isComparable := all[i].System == all[j].System && all[i].Breaks == all[j].Breaks
-			if isComparable && contains(caught[i], caught[j]) && (!isEqual || j < i) {
+			if all[i].System == all[j].System && contains(caught[i], caught[j]) && (!isEqual || j < i) {
 				t.Errorf("%s: remove this fault: %s\nBecause this one implies it: %s", all[i].System, all[i].What, all[j].What)
 				break
 			}

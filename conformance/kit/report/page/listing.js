@@ -84,7 +84,8 @@ function failures(report, entries, filter) {
       list.length > FEW &&
         fold({ class: "more printed" }, `${list.length - FEW} more`, () => cards(list.slice(FEW), 0)),
     );
-  return [overview(groups, Object.keys(filter).length === 0 && report.clue), groups.map(section)];
+  const [first, ...others] = groups.map(section);
+  return [first, overview(groups, Object.keys(filter).length === 0 && report.clue), others];
 }
 
 // part returns a fold with a heading, or null if it would be empty.

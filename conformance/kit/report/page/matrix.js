@@ -1,6 +1,7 @@
 // Shows the results by clause and surface.
 
 // matrixCell counts the cases that passed, and beside them the other cases.
+// It is green only if the cases that are mainly about the clause have had threads.
 function matrixCell(clause, surface, results) {
   const statuses = byStatus(results);
   const title = `${clause} on ${surface}: ${statuses.map(([status, { length }]) => `${length} ${STATUSES[status].word}`).join(", ")}`;
@@ -17,7 +18,9 @@ function matrixCell(clause, surface, results) {
     counts,
     skipped > 0 && html("span", { class: "faint" }, `(${skipped})`),
   );
-  return html("td", { "data-status": statuses[0]?.[0] }, link);
+  const lacksThreads = results.some(({ about, sentence }) => about === clause && /^Needs \w*threads/.test(sentence));
+  const worst = statuses[0]?.[0];
+  return html("td", { "data-status": worst === "pass" && lacksThreads ? "not applicable" : worst }, link);
 }
 
 // matrix begins with the clauses that have failures, and leaves out the clauses without a case that applies.

@@ -24,9 +24,11 @@ async function load() {
     }),
   );
   const results = Map.groupBy(report.results, nameOf);
+  const blamed = new Map(report.groups.flatMap(({ clause, cases }) => cases.map((name) => [nameOf(name), clause])));
   for (const c of report.cases) {
+    c.spec = unique([blamed.get(nameOf(c)), ...c.spec].filter(Boolean));
     c.results = results.get(nameOf(c)) ?? [];
-    for (const result of c.results) result.profile ??= c.profile;
+    for (const result of c.results) Object.assign(result, { profile: result.profile ?? c.profile, about: c.spec[0] });
     c.clauses = report.clauses.filter((clause) => c.spec.includes(clause.id));
   }
   return report;

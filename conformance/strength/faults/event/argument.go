@@ -87,10 +87,6 @@ var arguments = []fault{
 		Breaks: "EB-01",
 		Rules:  func(r *rules) { r.Capacity.Max-- },
 	}, {
-		What:   "create of an existing topic skips the check of the count.",
-		Breaks: "EB-02",
-		Around: faults.InsteadOfError(false, func(e *model.Event, c call) bool { return placeOf(e, c).topic != nil }, "create"),
-	}, {
 		What:   "leave returns false for an unknown topic.",
 		Breaks: "EB-03",
 		Around: faults.InsteadOfError(false, isAbsentTopic, "leave"),

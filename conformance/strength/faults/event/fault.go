@@ -17,7 +17,7 @@ var All = breakable.Break(slices.Concat(
 	arrivals, unsettledRecords, replays, freedIDs, endedDelays, rejects, reasons, findings, inspections,
 ))
 
-// Common has mistakes that a report must show under their own clause, although other faults imply them.
+// Common has mistakes that a report must show under their own clause.
 var Common = breakable.Break([]fault{
 	{
 		What:   "Names can have 65 characters.",
@@ -35,6 +35,20 @@ var Common = breakable.Break([]fault{
 		What:   "A new group starts at the end of the log.",
 		Breaks: "EB-07",
 		Rules:  func(r *rules) { r.Start = func(l *log) int64 { return l.Next } },
+	}, {
+		What:   "poll goes through the partitions downwards.",
+		Breaks: "EB-12",
+		Rules: func(r *rules) {
+			r.Reserve = func(t *topic, g *group, member string, limit int64) []int {
+				ready := correct.Reserve(t, g, member, int64(len(g.Cursors)))
+				slices.Reverse(ready)
+				return ready[:min(len(ready), int(limit))]
+			}
+		},
+	}, {
+		What:   "create of an existing topic skips the check of the count.",
+		Breaks: "EB-02",
+		Around: faults.InsteadOfError(false, func(e *model.Event, c call) bool { return placeOf(e, c).topic != nil }, "create"),
 	},
 })
 
