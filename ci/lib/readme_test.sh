@@ -117,7 +117,7 @@ try_python_and_kit() {
     follows console conformance/README.md
     "$GOPATH/bin/conform" run --profile core --adapter mine='python3 my_adapter.py' --write-baseline main.json
     rm "$GOPATH/bin/conform" # a job installs its own
-    GITHUB_STEP_SUMMARY=summary.md follows sh conformance/README.md
+    GITHUB_STEP_SUMMARY=summary.md runs "$(readme sh conformance/README.md | sed '/unless the adapter is serial/d')"
     [[ -s summary.md ]] || die 'the job wrote no summary'
 }
 

@@ -13,11 +13,13 @@ import (
 const diffLong = `Compare two reports that run or check wrote with --json. The old one may also be
 from run --write-baseline. Results belong together if they have the same case
 and the same surface name. While the list of known failures has a case as flaky,
-the case is neither newly failing nor mended.
+the case is neither newly failing nor mended. If the old report lacks the wrong
+steps of a failure, that failure stands for the steps of one operation.
 
   newly failing   fails now, and did not fail before or is new; or returned a
-                  wrong result before, and crashes or times out now; or failed
-                  only an extension before, and fails the core now
+                  wrong result before, and has another wrong step or result,
+                  crashes or times out now; or failed only an extension before,
+                  and fails the core now
   mended          failed before, and passes now
   gone            passed or failed before, but now it is missing, does not
                   apply or has no result
@@ -29,10 +31,11 @@ Exit codes. If several apply, the first in the order 2, 4, 1, 3 wins:
 
   0  nothing is worse than before, although cases may still fail
   1  a case is newly failing, and not in the new run's list of known failures;
-     or a known failure of an extension has spread to the core;
+     or a known failure has a new wrong step, or has spread to the core;
      or a profile is worse, because a case no longer applies to the broker
   2  wrong usage, a file that is not a report, or no surface in common
-  3  a result is gone, a case has no result, or no case ran on a surface
+  3  a result is gone, a case has no result, or no case ran on a surface, or
+     none of a pattern or of a value of --cases
   4  an adapter of the new run is broken`
 
 func diffCommand() *cobra.Command {

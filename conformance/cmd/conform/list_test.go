@@ -35,6 +35,21 @@ func TestList_JSON(t *testing.T) {
 	}
 }
 
+func TestList_JSONHasWholeCases(t *testing.T) {
+	_, stdout, stderr := conform(t, "list", "--json", "--profile=core", "--cases", folderWith(t, `{system: event, cases: [
+  {id: a, spec: [EB-02], why: b, new: [1], steps: [{for: i, from: 0, to: 0, each: [{call: [create, t$(i), 1], returns: true}]},
+    {call: [create, {hex: ff}, 99999999999999999999], raises: invalid_argument}]},
+  {id: b, spec: [EB-01], why: b, new: [0], new_raises: invalid_argument},
+  {id: c, spec: [EB-15], why: b, new: [1], threads: [[[create, t, 1]], [[create, t, 2]]], rounds: 3, check: linearizable}]}`))
+	require.True(t, json.Valid([]byte(stdout)), stderr)
+	for _, part := range []string{
+		`"steps":[{"call":["create","t0",1],"returns":true},{"call":["create",{"hex":"ff"},99999999999999999999],"raises":"invalid_argument"}]`,
+		`"new":[0],"new_raises":"invalid_argument"`, `"rounds":3,`, `"threads":[[["create","t",1]],[["create","t",2]]]`,
+	} {
+		assert.Contains(t, stdout, part)
+	}
+}
+
 func TestList_APatternMissesNoFile(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow")

@@ -64,7 +64,7 @@ func TestRecipe(t *testing.T) {
 	_, section, _ := strings.Cut(contents(t, "../../README.md"), "\n## Reports\n")
 	_, printed, found := strings.Cut(section, "```sh\n")
 	require.True(t, found)
-	printed, _, _ = strings.Cut(printed, "```")
+	printed, _, _ = strings.Cut(printed, "conform fuzz") // TestRecipe_RandomCalls has the rest
 	bare := regexp.MustCompile(`(?m)^rm .*| --profile core`).ReplaceAllString(printed, "")
 
 	for name, recipe := range map[string]string{"as printed": printed, "without rm and --profile": bare} {
@@ -115,5 +115,22 @@ func TestRecipe(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func TestRecipe_RandomCalls(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
+	_, section, _ := strings.Cut(contents(t, "../../README.md"), "\n## Reports\n")
+	lines := regexp.MustCompile(`(?m)^conform ((?:fuzz|check) .*)--adapter mine='.*' +#`).FindAllStringSubmatch(section, -1)
+	require.Len(t, lines, 2)
+	t.Chdir(t.TempDir())
+	for _, line := range lines {
+		short := map[string]string{"fuzz": "--count=2000", "check": "--histories=2"}[strings.Fields(line[1])[0]]
+		for adapter, want := range map[string]int{"threads": runner.ExitOK, "careless": runner.ExitFailed} {
+			code, out, stderr := conform(t, append(strings.Fields(line[1]), stub(adapter), short)...)
+			assert.Equal(t, want, code, out+stderr)
+		}
 	}
 }

@@ -29,7 +29,9 @@ Surfaces such as python-file and python-cluster run only if --surface names
 them. With --adapter alone, the cases run only on that adapter.
 
 A PATTERN is the id of a case, or SYSTEM/ID, with * and ? as in a shell, or a
-clause such as EB-05. Without a pattern, all cases run.
+clause such as EB-05. Without a pattern, all cases run. Each pattern, or else
+each value of --cases, must have a case that applies. Your own cases first run
+on the reference model, as in 'conform lint'.
 
 Each case belongs to one profile. --profile core runs only what the
 specifications demand, without this project's extensions. Each profile gets a
@@ -38,12 +40,12 @@ verdict, for the systems that the surface has:
   pass        all its cases passed, except those with values that the language
               lacks; "pass without threads" if those with threads did not run
   partial     no case failed, but the broker lacks a feature of the profile, or
-              a PATTERN or --cases has selected the cases
+              a PATTERN or --cases has left out built-in cases
   fail        a case failed, even if the failure is known
   incomplete  a case has no result
 
-The failures of each surface are grouped by clause. Clauses with many simple
-failures come first. For the simplest failure of each clause, conform shows:
+The failures of each surface are grouped by the clause that is most likely
+broken. For the simplest failure of each clause, conform shows:
 
   - the steps up to the first wrong result, and what was expected
   - the result and the state of the reference model
@@ -69,7 +71,8 @@ with --json or --write-baseline. Known failures do not count. At the end,
 conform runs the shortest cases that crashed or hung again with more and more
 steps, to find the step.
 
-Concurrent cases take most of the time. With --share-rounds, this project's
+A concurrent case passes only if its threads have met; see 'conform check
+--help'. These cases take most of the time. With --share-rounds, this project's
 surfaces divide the rounds of each case, and each makes at least %d. That finds
 most races of the core, which they have in common, but fewer of one binding, of
 the file or of a cluster. --all-rounds and --rounds override this flag.
@@ -80,24 +83,30 @@ counted as "without a result".
 
 The list of known failures has four columns, separated by blanks:
 
-  # case                           surface  verdict  reason
-  retry-of-the-delivery-in-flight  mine     fail     retry loses the delivery
-  pubsub-threads-*                 mine     flaky    messages have no order
+  # case                           surface  verdict      reason
+  retry-of-the-delivery-in-flight  mine     fail:6=2a4e  retry loses the record
+  pubsub-threads-*                 mine     flaky        messages have no order
 
 The case is an id or SYSTEM/ID, with * and ? as in a shell. A pattern stands for
 each of its cases that applies to the surface. A line with an id wins over a
 pattern, and a pattern over later patterns. The verdict is fail, crash, timeout,
 or flaky, which accepts these three and a pass. The reason is the rest of the
 line. Listed cases still run. The exit code is 5 if one of them has another
-verdict, or if other lines have all cases of a line. A line that matches no
-case only gets a warning.
+verdict or fewer wrong steps, or if other lines have all cases of a line. A line
+that matches no case only gets a warning.
 
---write-known-failing writes or updates such a list, and the run uses it. It
-waits for each case that hangs. To find flaky cases, it then repeats the others
-for about a minute on each surface. A case is flaky if it hangs, fails with
-threads, or has varying results. Comments, reasons and lines that are still
-right stay. So do flaky lines: remove them when you have fixed the broker. If a
-rare failure was missed, run the command again.
+After fail, conform writes the wrong steps with checksums of their results. Any
+other wrong step or result is a new failure. A plain fail excuses only the steps
+with the same operation as the first wrong step. So does flaky, if a case
+without threads fails in the same way in %d runs.
+
+--write-known-failing writes or updates such a list. The exit code is 1 if the
+old list did not excuse all failures. The run waits for each case that hangs. To
+find flaky cases, it then repeats the others for about a minute on each surface.
+A case is flaky if it hangs, fails with threads, or has varying results.
+Comments, reasons and lines that are still right stay. So do flaky lines: remove
+them when you have fixed the broker. If a rare failure was missed, run the
+command again.
 
 --write-baseline writes a short JSON report for 'conform diff'. It has no times
 and no details, and it has a flaky case as failed, even if the case has passed.
@@ -107,7 +116,8 @@ Exit codes. If several apply, the first in the order 2, 4, 1, 5, 3 wins:
   0  every case that ran passed, and at least one ran on every surface
   1  a case failed, crashed or timed out
   2  wrong usage, an invalid corpus, or a pattern that matches no case
-  3  nothing failed, but a case has no result, or none ran on a surface
+  3  nothing failed, but a case has no result, or none ran on a surface, or none
+     of a pattern or of a value of --cases
   4  an adapter could not be started, broke the protocol, or lacks something
      that --require names
   5  a known failure does not fail as listed any more`
@@ -118,7 +128,8 @@ const runExample = `  conform run
   conform run --adapter mine='python3 my_adapter.py' --known-failing known.txt
   conform run --adapter mine=./adapter --write-known-failing known.txt
   conform run --adapter mine=./adapter --write-baseline main.json
-  conform run --cases ./my-cases --adapter mine=./adapter --junit report.xml
+  conform run --adapter mine=./adapter --cases built-in --cases ./my-cases
+  conform run --adapter mine=./adapter --junit report.xml
   conform run --adapter mine=./adapter --html report.html --json report.json
   conform run --surface go --fail-fast
   conform run --shuffle            in a random order, with the seed printed
@@ -144,7 +155,7 @@ func runCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "run [PATTERN...]",
 		Short:   "run the cases on each surface",
-		Long:    fmt.Sprintf(runLong, runner.MaxTimeouts, runner.MaxWait, runner.LeastRounds),
+		Long:    fmt.Sprintf(runLong, runner.MaxTimeouts, runner.MaxWait, runner.LeastRounds, runner.SteadyRuns),
 		Example: runExample,
 		RunE:    f.run,
 	}

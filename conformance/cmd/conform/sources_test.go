@@ -59,6 +59,16 @@ func TestNoInputIsDropped(t *testing.T) {
 	}
 }
 
+func TestNoReportIsGreenIfAnInputDidNotRun(t *testing.T) {
+	inFolderWith(t, map[string]string{"good.yaml": eventHead + passingCase, "threads.yaml": eventHead + threadsCase})
+	conform(t, "run", stub("faithful"), "--cases=good.yaml", "--cases=threads.yaml", "--json=j", "--junit=x", "--write-baseline=b")
+	assert.Contains(t, contents(t, "j"), `"tone": "warning"`)
+	assert.Contains(t, contents(t, "x"), `<error message="NOT RUN  threads.yaml`)
+	code, out, _ := conform(t, "diff", "b", "j")
+	assert.Equal(t, runner.ExitIncomplete, code)
+	assert.Contains(t, out, "NOT RUN  threads.yaml")
+}
+
 func TestEveryCommandRefusesASecondValue(t *testing.T) {
 	for _, line := range []string{
 		"fuzz --seed 1 --seed 2", "check --save a --save b", "diff a b --html c --html d", "program a --language c --language go",

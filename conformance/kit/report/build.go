@@ -17,7 +17,7 @@ const mostProgram = 64 << 10
 
 // NewDocument returns the report of a run.
 func NewDocument(run Run, origin Origin) *Document {
-	d := &Document{Format: format, Exit: run.Exit, Summary: Sum(run), Origin: origin, Seed: run.Seed, Stale: []string{}}
+	d := &Document{Format: format, Exit: run.Exit, Summary: Sum(run), Origin: origin, Seed: run.Seed, Stale: []string{}, Unused: run.Unused}
 	var outcomes []runner.Outcome
 	for _, r := range run.Reports {
 		d.Surfaces = append(d.Surfaces, surfaceOf(run, r))
@@ -234,6 +234,7 @@ func (d *Document) title() (string, Tone) {
 		{t.known, "failure is known", "failures are known"},
 		{t.verdicts[runner.Incomplete], "case has no result", "cases have no result"},
 		{len(idle), "surface ran no case", "surfaces ran no case"},
+		{len(d.Unused), "named input ran no case", "named inputs ran no case"},
 		{len(broken), "adapter is broken", "adapters are broken"},
 		{len(d.Stale), "known failure is stale", "known failures are stale"},
 	} {

@@ -52,7 +52,7 @@ func (d *Document) Compare(old *Document) error {
 	}
 	d.Diff, d.Exit = &Diff{Old: old.Origin}, runner.ExitOK
 	d.Diff.Title, d.Tone = d.title()
-	if slices.ContainsFunc(d.Surfaces, Surface.lacksResults) {
+	if len(d.Unused) > 0 || slices.ContainsFunc(d.Surfaces, Surface.lacksResults) {
 		d.Exit = runner.ExitIncomplete
 	}
 	before, after := old.resultsByKey(), d.resultsByKey()
@@ -215,6 +215,7 @@ func (d *Document) WriteChanges(w io.Writer) error {
 	for _, p := range d.Diff.Worse {
 		fmt.Fprintf(&b, "WORSE  profile %s\n", textfile.Printable(p.String()))
 	}
+	b.WriteString(NotRun(d.Unused))
 	if b.Len() > 0 {
 		b.WriteByte('\n')
 	}

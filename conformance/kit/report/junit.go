@@ -58,6 +58,11 @@ func JUnit(w io.Writer, run Run) error {
 	if len(run.Stale) > 0 {
 		suites.Suites = append(suites.Suites, staleSuite(run.Stale))
 	}
+	for _, name := range run.Unused {
+		s := junitSuite{Name: "not-run"}
+		s.add(junitCase{Class: s.Name, Name: name, Error: &junitFault{Message: strings.TrimSpace(NotRun([]string{name}))}})
+		suites.Suites = append(suites.Suites, s)
+	}
 	if _, err := io.WriteString(w, xml.Header); err != nil {
 		return err
 	}

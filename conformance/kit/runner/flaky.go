@@ -71,9 +71,9 @@ func (o Outcome) differs(again Outcome) bool {
 	return again.Verdict.Judged() && (again.Verdict != o.Verdict || again.Symptom() != o.Symptom())
 }
 
-// steadyRuns is how often a flaky case must fail in the same way to count as steady. Each run has a new adapter,
+// SteadyRuns is how often a flaky case must fail in the same way to count as steady. Each run has a new adapter,
 // because some languages draw the order of their maps once for a process.
-const steadyRuns = 20
+const SteadyRuns = 20
 
 // FindSteady repeats the failures that a line without steps would not excuse, if their line says flaky. It marks those
 // that never vary, because otherwise such a line would excuse any fault. Failures with threads may always look the same.
@@ -86,7 +86,7 @@ func FindSteady(ctx context.Context, s Surface, r *Report, list []Known) {
 			suspects = append(suspects, &r.Outcomes[i])
 		}
 	}
-	for runs := 1; runs < steadyRuns && len(suspects) > 0 && r.Broken == nil; runs++ {
+	for runs := 1; runs < SteadyRuns && len(suspects) > 0 && r.Broken == nil; runs++ {
 		session := Open(ctx, s)
 		suspects = slices.DeleteFunc(suspects, func(o *Outcome) bool { return !session.Over() && o.differs(session.Judge(ctx, o.Case)) })
 		session.Close(ctx)

@@ -168,7 +168,7 @@ def test_crash_shows_standard_error_and_markup_stays_text(page: Page, show: Show
 def test_every_status_and_the_facts_of_a_run(page: Page, show: Show, tmp_path: Path) -> None:
     """Edits the hang into a saved report, because a real hang would depend on the clock."""
     known, saved = tmp_path / "known", tmp_path / "saved.json"
-    known.write_text(f"{REBALANCE} mine fail being mended\nno-such-case mine fail old\n")
+    known.write_text(f"{REBALANCE} mine fail being mended\n{EXAMPLES[1]} mine fail old\n")
     cases = [*EXAMPLES, "ack-twice-is-false", "rebalance-away-*", "wrong-create-topic-null"]
     options = [faulty("accepts"), *cases, "--commit=abc", "--known-failing", known]
     show("run", *options, "--json", saved)
