@@ -532,10 +532,10 @@ cases:
     new: [{dispatcher: lanes}]
     before:
       - {call: [create_topic, t], returns: true}
-      - {call: [subscribe, t, A, []], returns: null}
+      - {for: i, from: 1, to: 8, each: [{call: [subscribe, t, A$(i), []], returns: null}]}
     threads:
-      - [[unsubscribe, t, A], {for: i, from: 1, to: 12, each: [[subscribe, t, B$(i), []], [unsubscribe, t, B$(i)]]}]
-      - [[unsubscribe, t, A], {for: i, from: 1, to: 12, each: [[subscribe, t, C$(i), []], [unsubscribe, t, C$(i)]]}]
-      - [[unsubscribe, t, A], {for: i, from: 1, to: 12, each: [[subscribe, t, D$(i), []], [unsubscribe, t, D$(i)]]}]
+      - [{for: i, from: 1, to: 8, each: [[unsubscribe, t, A$(i)], [subscribe, t, B$(i), []], [unsubscribe, t, B$(i)]]}]
+      - [{for: i, from: 1, to: 8, each: [[unsubscribe, t, A$(i)], [subscribe, t, C$(i), []], [unsubscribe, t, C$(i)]]}]
+      - [{for: i, from: 1, to: 8, each: [[unsubscribe, t, A$(i)], [subscribe, t, D$(i), []], [unsubscribe, t, D$(i)]]}]
     rounds: 200
     check: linearizable

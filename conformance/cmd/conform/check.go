@@ -36,6 +36,7 @@ A history can show a race only if the threads meet: the result of a call must
 depend on a call that runs at the same time. If they meet in less than %d %% of
 the histories, conform makes more, up to %d times as many, for at most %v.
 Below %d %%, it goes on for all that time, and then the case has no result.
+The later cases then go on for only a second.
 
 For a history that is not linearizable, conform shows what is wrong and the
 calls on the topic until then. It saves the history as JSON, which --history

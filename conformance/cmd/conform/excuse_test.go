@@ -102,6 +102,17 @@ func TestExcuse_BaselineWithoutSteps(t *testing.T) {
 	}
 }
 
+func TestExcuse_ReportWithOnlyTheFirstStep(t *testing.T) {
+	inFolderWith(t, map[string]string{"a.yaml": deliveryCase})
+	runWithFaults(t, "", wrongPayload)
+	old := regexp.MustCompile(`"wrong": "[^"]*",`).ReplaceAllString(contents(t, "new.json"), "")
+	require.NoError(t, os.WriteFile("old.json", []byte(old), 0o600))
+	runWithFaults(t, "", nullCreate)
+	code, out, _ := conform(t, "diff", "old.json", "new.json")
+	assert.Equal(t, runner.ExitFailed, code)
+	assert.Contains(t, out, "Step 1 (create) was right before.")
+}
+
 func TestDiff_BeginsWithABrokenAdapter(t *testing.T) {
 	inFolderWith(t, map[string]string{"a.yaml": deliveryCase})
 	runWithFaults(t, "--write-baseline=main.json")

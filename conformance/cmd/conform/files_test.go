@@ -69,7 +69,7 @@ func TestDiff(t *testing.T) {
 
 	code, out, _ := conform(t, "diff", good, bad)
 	assert.Equal(t, runner.ExitFailed, code)
-	assert.Regexp(t, `^NEWLY FAILING  \S+ on mine\n  The adapter crashed: `, out)
+	assert.Regexp(t, `^\S+ \(most likely broken\): (?s:.*)\nNEWLY FAILING  \S+ on mine\n  The adapter crashed: `, out)
 	assert.NotContains(t, out, "ran up to", "the number of the request causes these crashes, not a step")
 	code, out, _ = conform(t, "diff", bad, good)
 	assert.Equal(t, runner.ExitOK, code)

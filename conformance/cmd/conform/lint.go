@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/eventbroker/eventbroker/conformance/kit/report"
@@ -24,9 +25,9 @@ read in one way only, and that each case names clauses that exist. Your cases
 also run on the reference model, which must return the results that they expect.
 
 For rules of your own, give a FOLDER a CONTRACT.md. Each of its clauses needs a
-case or, with a dagger, a named test. The model leaves out the cases that name a
-clause which the built-in contract lacks. Inside a checkout, lint also checks
-that the tests exist which the built-in contract names.`,
+case or, with a dagger, a named test. The model leaves out the cases that name
+such a clause, unless the built-in contract has it, too. Inside a checkout, lint
+also checks that the tests exist which the built-in contract names.`,
 		Example: `  conform lint
   conform lint ./my-cases`,
 		RunE: func(cmd *cobra.Command, names []string) error {
@@ -54,32 +55,55 @@ func lint(from sources) (int, error) {
 		own, problem := contractOf(in.name)
 		err = errors.Join(err, inFolder(problem, in.name), corpus.Lint(in.cases, own, from.contract(), nil))
 		if in.name != builtIn {
-			err = errors.Join(err, checkOnModel(in.cases))
+			err = errors.Join(err, from.checkOnModel(in.cases))
 		}
 	}
 	return len(all), err
 }
 
-// checkOnModel returns an error for each case that the reference model fails, because every right broker would fail
-// it, too. It leaves out the cases with a clause that the model cannot know.
-func checkOnModel(cases []corpus.Case) error {
+// checkOnModel returns an error for each case that no right broker could pass, or that no broker could fail.
+func (s sources) checkOnModel(cases []corpus.Case) error {
 	if len(cases) == 0 {
 		return nil
 	}
-	contract := sources{}.contract()
-	isUnknown := func(id string) bool {
-		return !slices.ContainsFunc(contract, func(c corpus.Clause) bool { return c.ID == id })
-	}
+	isUsers := s.usersClauses()
 	var problems []error
 	for _, c := range cases {
-		if slices.ContainsFunc(c.Spec, isUnknown) {
+		if slices.ContainsFunc(c.Spec, isUsers) {
 			continue
 		}
 		if d := runner.JudgeByModel(&c); d != nil {
 			problems = append(problems, report.WrongCase(&c, *d))
+		} else if err := checkThreads(&c); err != nil {
+			problems = append(problems, &corpus.Problem{File: c.File, Line: c.Line, Text: fmt.Sprintf("case %s: %v", c.ID, err)})
 		}
 	}
 	return errors.Join(problems...)
+}
+
+func checkThreads(c *corpus.Case) error {
+	if len(c.Threads) == 0 {
+		return nil
+	}
+	script := runner.ScriptOf(c)
+	err := script.Check()
+	if err == nil && script.IsRefused() {
+		return errors.New("the reference model refuses each call of the threads; does before create their topic?")
+	}
+	return err
+}
+
+// usersClauses returns a test for the clauses that the model cannot know. With the letters of built-in clauses, a new
+// number counts only if a user's contract has it, because it may be misspelt.
+func (s sources) usersClauses() func(id string) bool {
+	builtInClauses, all := sources{}.contract(), s.contract()
+	has := func(clauses []corpus.Clause, prefix string) bool {
+		return slices.ContainsFunc(clauses, func(c corpus.Clause) bool { return strings.HasPrefix(c.ID, prefix) })
+	}
+	return func(id string) bool {
+		letters, _, _ := strings.Cut(id, "-")
+		return !has(builtInClauses, letters) || (has(all, id) && !has(builtInClauses, id))
+	}
 }
 
 var ownModule = regexp.MustCompile(`^module github\.com/eventbroker/eventbroker\r?\n`)

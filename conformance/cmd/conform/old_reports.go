@@ -51,7 +51,7 @@ func removeEmpty(names []string) {
 var helpFlag = regexp.MustCompile(`^(--help(=.*)?|-v?hv?)$`)
 
 // cutCommand returns the first command that an argument names, and the other arguments. If the command is misspelt or
-// missing, it returns diff or run, because a job may go on with the old report.
+// missing, it returns a similar one or else run, because a job may go on with the old report.
 func cutCommand(root *cobra.Command, args []string) (*cobra.Command, []string) {
 	root.InitDefaultHelpCmd() // because "help run" is no run
 	named := func(word string) *cobra.Command {
@@ -64,8 +64,12 @@ func cutCommand(root *cobra.Command, args []string) (*cobra.Command, []string) {
 		}
 	}
 	root.SuggestionsMinimumDistance = 2
-	if len(args) > 0 && args[0] != "" && slices.Contains(root.SuggestionsFor(args[0]), "diff") {
-		return named("diff"), args[1:]
+	if len(args) > 0 && args[0] != "" {
+		for _, name := range root.SuggestionsFor(args[0]) {
+			if name[0] == args[0][0] {
+				return named(name), args[1:]
+			}
+		}
 	}
 	return named("run"), args
 }

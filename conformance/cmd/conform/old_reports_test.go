@@ -67,6 +67,7 @@ func TestOldReports_OtherFilesStay(t *testing.T) {
 		"help run --json kept",
 		"list --json kept",
 		"run -- --json kept",
+		"lst --json kept",
 		"dif --html kept other",
 		"run --json -",
 		"run --misspelt-failing kept --json kept",

@@ -19,7 +19,7 @@ func refuseLostValues(flags *pflag.FlagSet, args []string) error {
 		_, isProfiles := flag.Value.(*profile.Selection)
 		first, isRepeated := given[flag.Name]
 		switch {
-		case strings.TrimSpace(value) == "":
+		case strings.TrimSpace(value) == "" && flag.Name != "commit": // that is only a label
 			return fmt.Errorf("--%s: the value is empty", flag.Name)
 		case isRepeated && value != first && !isList && !isProfiles:
 			return fmt.Errorf("--%s: takes one value, but has %q and %q", flag.Name, first, value)

@@ -104,9 +104,9 @@ without threads fails in the same way in %d runs.
 old list did not excuse all failures. The run waits for each case that hangs. To
 find flaky cases, it then repeats the others for about a minute on each surface.
 A case is flaky if it hangs, fails with threads, or has varying results.
-Comments, reasons and lines that are still right stay. So do flaky lines: remove
-them when you have fixed the broker. If a rare failure was missed, run the
-command again.
+Comments and reasons stay, and a pattern with fail becomes a line for each case.
+Flaky lines stay: remove them when you have fixed the broker. If a rare failure
+was missed, run the command again.
 
 --write-baseline writes a short JSON report for 'conform diff'. It has no times
 and no details, and it has a flaky case as failed, even if the case has passed.

@@ -57,7 +57,7 @@ func (s sources) choose(patterns []string, profiles profile.Selection, test func
 	}
 	own := func(c corpus.Case) bool { return isOwn[c.ID] }
 	chosen.leftOut = len(only(matching, own)) - len(only(chosen.cases, own))
-	return chosen, checkOnModel(only(chosen.cases, own))
+	return chosen, s.checkOnModel(only(chosen.cases, own))
 }
 
 func anyCase(corpus.Case) bool { return true }

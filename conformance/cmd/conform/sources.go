@@ -65,10 +65,13 @@ func (s sources) matching(patterns []string) ([]corpus.Case, error) {
 	return corpus.Select(all, patterns)
 }
 
-// contract returns the clauses of the folders that have a contract, and the other built-in clauses.
+// contract returns the clauses of the contracts in the folders and beside the files, and the other built-in clauses.
 // Mistakes in a contract are left to lint.
 func (s sources) contract() (clauses []corpus.Clause) {
 	for _, name := range append(slices.Clone(s), builtIn) {
+		if info, err := os.Stat(name); err == nil && !info.IsDir() {
+			name = filepath.Dir(name)
+		}
 		more, _ := contractOf(name)
 		for _, c := range more {
 			if !slices.ContainsFunc(clauses, func(other corpus.Clause) bool { return other.ID == c.ID }) {
@@ -79,14 +82,14 @@ func (s sources) contract() (clauses []corpus.Clause) {
 	return clauses
 }
 
-// contractOf returns nil if the source has no contract of its own.
+// contractOf returns nil if the source is a file, or a folder in which it finds no contract.
 func contractOf(name string) ([]corpus.Clause, error) {
 	fsys := fs.FS(cases.FS)
 	if name != builtIn {
 		fsys = os.DirFS(name)
 	}
 	if _, err := fs.Stat(fsys, corpus.ContractFile); err != nil {
-		return nil, nil //nolint:nilerr // the source is a file, or a folder with only cases
+		return nil, nil //nolint:nilerr // reading the cases reports a folder that cannot be read
 	}
 	return corpus.ReadContract(fsys)
 }

@@ -24,6 +24,8 @@ func TestNoInputIsDropped(t *testing.T) {
 		"both/history.json": `{"system": "event", "new": [1], "calls": []}`,
 		"typo/a.json":       strings.Replace(failingJSON, "cases", "case", 1), "typo/b.yaml": eventHead + passingCase,
 		"cut/a.json": failingJSON[:50], "cut/b.yaml": eventHead + passingCase,
+		"bare/a.json": `{"id": "a", "steps": []}`, "bare/b.yaml": eventHead + passingCase,
+		"upper/a.json": `{"System": "event", "Cases": []}`, "upper/b.yaml": eventHead + passingCase,
 		"one.txt": "one faithful fail r", "none.txt": "# nothing",
 	})
 	for _, tc := range []struct {
@@ -37,6 +39,9 @@ func TestNoInputIsDropped(t *testing.T) {
 		{"--cases both/a.json", runner.ExitFailed, "0 of 1 cases passed"},
 		{"--cases both/schema.json --cases good.yaml", runner.ExitUsage, "both/schema.json:1: "},
 		{"--cases typo", runner.ExitUsage, `typo/a.json:1: unknown key "case"`},
+		{"--cases bare", runner.ExitUsage, "bare/a.json:1: "},
+		{"--cases upper", runner.ExitUsage, "upper/a.json:1: "},
+		{"--cases good.yaml --commit=", runner.ExitOK, "ok: "},
 		{"--cases cut", runner.ExitUsage, "cut/a.json:1: "},
 		{"--cases good.yaml --cases copy.yaml", runner.ExitUsage, "copy.yaml:3: id two is used before, good.yaml:3"},
 		{"--cases good.yaml --cases=", runner.ExitUsage, "--cases: the value is empty"},
@@ -105,6 +110,8 @@ func TestWrongCaseIsNotBlamedOnTheBroker(t *testing.T) {
 		"    new: [0]\n    steps: [{call: [create, t, 1], returns: true}]\n": "x.yaml:3: case a is wrong: it says that the constructor",
 		"    new: [1]\n    before: [{call: [create, t, 0], returns: true}]\n    threads: [[[topics]], [[topics]]]\n" +
 			"    rounds: 1\n    check: linearizable\n": "(invalid argument: partition_count: 0 is outside 1 through 64)",
+		"    new: [1]\n    threads: [[[publish, t, 0, a]], [[publish, t, 0, b]]]\n    rounds: 1\n    check: linearizable\n": "x.yaml:3: " +
+			"case a: the reference model refuses each call of the threads",
 	} {
 		folder := folderWith(t, head+body)
 		for _, args := range [][]string{{"lint", folder}, {"run", "--cases", folder, stub("threads")}} {
@@ -130,4 +137,21 @@ func TestLint_ContractOfYourOwn(t *testing.T) {
 	inFolderWith(t, map[string]string{"mine/a.yaml": failingCase + passingCase, "mine/CONTRACT.md": "MY-01 a\n", "b.yaml": eventHead + strictCase})
 	_, out, stderr := conform(t, "lint", "mine", "b.yaml")
 	assert.Equal(t, "ok: 3 of 3 cases are valid\n", out, stderr)
+	_, out, stderr = conform(t, "lint", "mine/a.yaml")
+	assert.Equal(t, "ok: 2 of 2 cases are valid\n", out, stderr)
+}
+
+func TestMisspeltClauseDoesNotSwitchOffTheModel(t *testing.T) {
+	misspelt := strings.Replace(failingCase, "MY-01", "EB-99", 1)
+	inFolderWith(t, map[string]string{"a.yaml": misspelt, "own/a.yaml": misspelt, "own/CONTRACT.md": "EB-99 a\n"})
+	for name, want := range map[string]int{"a.yaml": runner.ExitUsage, "own": runner.ExitFailed} {
+		code, _, _ := conform(t, "run", stub("faithful"), "--cases", name)
+		assert.Equal(t, want, code, name)
+	}
+}
+
+func TestLint_ThreadsThatCannotBeJudged(t *testing.T) {
+	_, _, stderr := conform(t, "lint", folderWith(t, `{system: pubsub, cases: [
+  {id: a, spec: [PS-21], why: b, threads: [[[drain]], [[drain]]], rounds: 1, check: linearizable}]}`))
+	assert.Contains(t, stderr, "case a: a history of pubsub may only have")
 }

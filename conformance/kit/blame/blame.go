@@ -27,7 +27,7 @@ type Group struct {
 func Groups(outcomes []runner.Outcome) (groups []Group) {
 	for _, part := range partsOf(outcomes) {
 		for _, g := range explain(part) {
-			slices.SortStableFunc(g.Failures, func(a, b runner.Outcome) int { return cmp.Compare(length(a, g.Clause), length(b, g.Clause)) })
+			slices.SortStableFunc(g.Failures, func(a, b runner.Outcome) int { return cmp.Compare(difficulty(a, g.Clause), difficulty(b, g.Clause)) })
 			if i := slices.IndexFunc(groups, func(other Group) bool { return other.Clause == g.Clause }); i >= 0 {
 				groups[i].Failures = append(groups[i].Failures, g.Failures...)
 			} else {
@@ -135,13 +135,13 @@ func best(failures []failure, cleared map[suspect]int) suspect {
 	return slices.MaxFunc(all, func(a, b suspect) int { return cmp.Compare(score(a), score(b)) })
 }
 
-// length estimates how hard a failure is to read as an example of the clause. Generated cases are long and alike, and
+// difficulty estimates how hard a failure is to read as an example of the clause. Generated cases are long and alike, and
 // a history or a wait in vain shows the fault only indirectly.
-func length(o runner.Outcome, clause string) float64 {
+func difficulty(o runner.Outcome, clause string) float64 {
 	calls := o.Case.Calls()
 	wrong := *cmp.Or(o.WrongStep(), &calls)
 	n := float64((2 + calls + wrong) * (1 + len(o.Case.Needs)) * (3 + len(o.Case.Spec)))
-	if o.Illegal != nil || (o.Divergence != nil && o.Divergence.Handled != nil) {
+	if o.Illegal != nil || o.Stalled() {
 		return math.Inf(1)
 	}
 	if o.Case.Copy {

@@ -105,14 +105,14 @@ func loadEntry(fsys fs.FS, name string, entry fs.DirEntry) ([]Case, error) {
 // isOtherJSON reports whether a file is an emptied report, a report, a saved history, or an object without any key of a
 // case file, such as a schema. All else must be read, so that a mistake in a case file shows.
 func isOtherJSON(data []byte) bool {
-	var keys map[string]json.RawMessage
+	var keys struct{ System, Cases, Steps, Threads, Format, Calls json.RawMessage } // in any letter case
 	if json.Unmarshal(data, &keys) != nil {
 		return len(data) == 0
 	}
-	if keys["system"] != nil {
-		return keys["calls"] != nil && keys["cases"] == nil
+	if keys.System != nil {
+		return keys.Calls != nil && keys.Cases == nil
 	}
-	return keys["cases"] == nil || keys["format"] != nil
+	return keys.Format != nil || (keys.Cases == nil && keys.Steps == nil && keys.Threads == nil)
 }
 
 // looksLikeCases also accepts orders.yaml.txt.

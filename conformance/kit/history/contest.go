@@ -64,7 +64,7 @@ func (s Script) MayBeContested() bool {
 }
 
 // withAllOverlapping returns the model's results for one list after the other. The calls of all lists but the first
-// have the same times. The history is empty if the model refuses the constructor.
+// overlap, up to a wait for other threads. The history is empty if the model refuses the constructor.
 func (s Script) withAllOverlapping(lists [][]corpus.Call) History {
 	h := History{System: s.System, New: s.New, Options: s.Options}
 	m, err := h.begin()
@@ -72,13 +72,22 @@ func (s Script) withAllOverlapping(lists [][]corpus.Call) History {
 		return h
 	}
 	for thread, calls := range lists {
+		to := int64(min(thread, 1))
 		for _, call := range calls {
+			if call.Op == "reached" || call.Op == "gate" {
+				to = 0
+			}
 			if isWait(call.Op) || call.Op == corpus.CallsOf {
 				continue
 			}
 			step := corpus.Answer(m, call)
-			h.Ops = append(h.Ops, Op{Thread: thread, Call: call, To: int64(min(thread, 1)), Value: step.Returns, Error: step.Raises})
+			h.Ops = append(h.Ops, Op{Thread: thread, Call: call, To: to, Value: step.Returns, Error: step.Raises})
 		}
 	}
 	return h
+}
+
+// IsRefused reports whether the model refuses each call of the threads, so that no order of them could be wrong.
+func (s Script) IsRefused() bool {
+	return !slices.ContainsFunc(s.withAllOverlapping(s.lists()).Ops, func(op Op) bool { return op.Thread > 0 && op.Error == "" })
 }

@@ -147,7 +147,7 @@ func surfaceOf(run Run, r runner.Report) Surface {
 
 // verdictOf returns a result without details.
 func verdictOf(o runner.Outcome) Result {
-	r := Result{Name: nameOf(o.Case), Verdict: o.Verdict, Flaky: o.ListedAsFlaky(), Wrong: o.Symptom().Short()}
+	r := Result{Name: nameOf(o.Case), Verdict: o.Verdict, Flaky: o.ListedAsFlaky(), Wrong: o.Symptom()}
 	if known(o) {
 		r.Known = o.Known.Reason
 	}
@@ -160,7 +160,7 @@ func verdictOf(o runner.Outcome) Result {
 func resultOf(o runner.Outcome) Result {
 	r := verdictOf(o)
 	r.Sentence, r.Micros = timeline.Clip(Sentence(o)), new(o.Took.Microseconds())
-	r.Wrong, r.Calls, r.Stderr = o.Symptom(), o.WrongCalls(), printableText(o.Stderr)
+	r.Calls, r.Stderr = o.WrongCalls(), printableText(o.Stderr)
 	if t := o.Histories; t != nil && t.Histories > 0 {
 		r.Histories = fmt.Sprintf("Checked %s with %d calls, of which %.1f %% overlapped.", plural(t.Histories, "history", "histories"), t.Calls, t.Share())
 	}

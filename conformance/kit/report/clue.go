@@ -79,7 +79,7 @@ func exactSymptom(o runner.Outcome) []string {
 	}
 	var how string
 	switch path, wanted, _ := difference(d.Want.Value, d.Got.Value); {
-	case stalled(o):
+	case o.Stalled():
 		how = " waits in vain for a handler"
 	case d.Got.Error != "" && d.Want.Error != "":
 		how = " fails with the wrong error"

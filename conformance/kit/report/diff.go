@@ -184,6 +184,11 @@ func failsOtherwise(was, now profiledResult) string {
 		return ""
 	}
 	worse := was.Wrong.Worsening(now.Wrong, now.Calls)
+	// A report without the wrong steps still has the first, unless it is a baseline.
+	isEarlier := was.Step != nil && was.Anomaly == "" && now.Step != nil && *now.Step < *was.Step
+	if was.Wrong == "" && isEarlier && now.Calls != nil {
+		return fmt.Sprintf("Step %d (%s) was right before.", *now.Step, now.Calls[0])
+	}
 	if worse == nil || worse.Index >= len(now.Calls) {
 		return ""
 	}

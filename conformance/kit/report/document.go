@@ -113,7 +113,7 @@ type Result struct {
 	Anomaly   string         `json:"anomaly,omitempty" jsonschema:"What is wrong in a history, in a few words."`
 	Histories string         `json:"histories,omitempty" jsonschema:"How many histories of a concurrent case were checked."`
 	Step      *int           `json:"step,omitempty" jsonschema:"The number of the step that failed, crashed or hung; in the history if there is one."`
-	Wrong     runner.Symptom `json:"wrong,omitempty" jsonschema:"The numbers of all wrong steps, each with a checksum of its result. A baseline may have a range of steps."`
+	Wrong     runner.Symptom `json:"wrong,omitempty" jsonschema:"The numbers of all wrong steps, each with a checksum of its result."`
 	Calls     []string       `json:"wrong_calls,omitempty" jsonschema:"The operation of each wrong step."`
 	Again     string         `json:"again,omitempty" jsonschema:"The command that runs the case again."`
 	Profile   string         `json:"profile,omitempty" jsonschema:"The profile for which the result counts, if it differs from the case's: the calls are random, or only an extension's part of a result is wrong."`

@@ -42,7 +42,7 @@ func Failure(surface string, o runner.Outcome, next Next) string {
 		writeCalls(&b, o.Case, o.Fatal, mostSteps)
 	}
 	if o.Exceeds != nil {
-		fmt.Fprintf(&b, "  %s\n", textfile.Printable(exceeds(o.Exceeds)))
+		fmt.Fprintf(&b, "  %s\n", textfile.Printable(exceeds(o)))
 	}
 	b.WriteString(Stderr(o.Stderr))
 	if next.Hint != "" {
@@ -56,10 +56,12 @@ func Failure(surface string, o runner.Outcome, next Next) string {
 	return b.String()
 }
 
-// exceeds says why an entry of the list does not excuse a failure.
-func exceeds(k *runner.Known) string {
-	why := "was written for other results"
-	switch {
+// exceeds says why the entry of the list does not excuse a failure.
+func exceeds(o runner.Outcome) string {
+	k, why := o.Exceeds, "was written for other results"
+	switch worse := k.Steps.Worsening(o.Symptom(), o.WrongCalls()); {
+	case worse != nil && worse.Last > worse.Step:
+		why += fmt.Sprintf(" in steps %d through %d, which may also mean that one of them is mended", worse.Step, worse.Last)
 	case k.Verdict == runner.Flaky:
 		why = "says flaky, but the case always fails in this way"
 	case k.Steps == "":

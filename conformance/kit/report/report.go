@@ -159,7 +159,7 @@ const (
 // same error and message. Each other failure has a text of its own.
 func cause(o runner.Outcome) string {
 	switch d := o.Divergence; {
-	case stalled(o):
+	case o.Stalled():
 		return causeStall
 	case d != nil && isReordered(*d) && wrongOperation(o) == "calls_of":
 		return causeOrder

@@ -17,7 +17,7 @@ import (
 // Sentence says why a case did not pass.
 func Sentence(o runner.Outcome) string {
 	switch {
-	case stalled(o):
+	case o.Stalled():
 		return stallSentence(o)
 	case o.Divergence != nil:
 		return fmt.Sprintf("%s %s.", capital(stepName(o.Case, o.Divergence.Step)), contrast(*o.Divergence))
@@ -49,9 +49,6 @@ func WrongCase(c *corpus.Case, d runner.Divergence) error {
 	}
 	return &corpus.Problem{File: c.File, Line: line, Text: text}
 }
-
-// stalled reports whether the case failed at pub-sub's step reached.
-func stalled(o runner.Outcome) bool { return o.Divergence != nil && o.Divergence.Handled != nil }
 
 func stallSentence(o runner.Outcome) string {
 	d := o.Divergence

@@ -62,8 +62,8 @@ func FindFlaky(ctx context.Context, s Surface, r Report) Report {
 
 // failedWithThreads is false if a concurrent case has failed before its threads.
 func (o Outcome) failedWithThreads() bool {
-	hasThreads := usesGates(o.Case) || slices.Contains(o.Case.Needs, surface.Services)
-	return o.Verdict.Failed() && (hasThreads || (isConcurrent(o.Case) && o.Wrong == nil))
+	hasHandlers := usesGates(o.Case) || slices.Contains(o.Case.Needs, surface.Services)
+	return o.Verdict.Failed() && (hasHandlers || (isConcurrent(o.Case) && o.Wrong == nil))
 }
 
 // differs reports whether another run of the case had another result.
@@ -75,14 +75,17 @@ func (o Outcome) differs(again Outcome) bool {
 // because some languages draw the order of their maps once for a process.
 const SteadyRuns = 20
 
-// FindSteady repeats the failures that a line without steps would not excuse, if their line says flaky. It marks those
-// that never vary, because otherwise such a line would excuse any fault. Failures with threads may always look the same.
+// FindSteady marks the cases that are listed as flaky, but always have the same wrong results. Otherwise their lines
+// would excuse any fault. It repeats only the cases for which that matters. It leaves out failures with threads, because
+// a race may show in each run.
 func FindSteady(ctx context.Context, s Surface, r *Report, list []Known) {
 	var suspects []*Outcome
 	for i, o := range r.Outcomes {
 		entry := entryFor(list, o.Case, r.Surface)
 		isFlaky := entry != nil && entry.Verdict == Flaky && !o.failedWithThreads()
-		if o.steady = true; isFlaky && o.Verdict == Fail && !entry.excuses(o) {
+		asSteady := o
+		asSteady.steady = true
+		if isFlaky && o.Verdict == Fail && !entry.excuses(asSteady) {
 			suspects = append(suspects, &r.Outcomes[i])
 		}
 	}

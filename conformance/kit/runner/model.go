@@ -1,8 +1,6 @@
 package runner
 
 import (
-	"slices"
-
 	"github.com/eventbroker/eventbroker/conformance/kit/adapter"
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/eventbroker/eventbroker/conformance/kit/model"
@@ -15,23 +13,21 @@ func JudgeByModel(c *corpus.Case) *Divergence {
 	if !c.IsModelled() {
 		return nil
 	}
-	steps := c.Sequence()
-	if i := slices.IndexFunc(steps, func(step corpus.Step) bool {
-		op, _ := surface.FindOperation(c.System, step.Call.Op)
-		return op.Waits
-	}); i >= 0 {
-		steps = steps[:i]
-	}
-	sequential := &corpus.Case{System: c.System, NewRaises: c.NewRaises, Steps: steps}
 	m, err := model.New(c.System, c.New, c.Options)
-	if err != nil {
-		return Judge(sequential, adapter.Response{New: new(resultOf(nil, err))}, nil)
+	if err != nil || c.NewRaises != "" {
+		return Judge(c, adapter.Response{New: new(resultOf(nil, err))}, nil)
 	}
-	results := make([]adapter.Result, len(steps))
-	for i, step := range steps {
-		results[i] = resultOf(m.Call(step.Call.Op, step.Call.Args))
+	for i, step := range c.Sequence() { // one at a time, because a wrong case may go on to fill the memory
+		if op, _ := surface.FindOperation(c.System, step.Call.Op); op.Waits {
+			break
+		}
+		response := adapter.Response{Results: [][]adapter.Result{{resultOf(m.Call(step.Call.Op, step.Call.Args))}}}
+		if d := Judge(&corpus.Case{System: c.System, Steps: []corpus.Step{step}}, response, nil); d != nil {
+			d.Step = i
+			return d
+		}
 	}
-	return Judge(sequential, adapter.Response{Results: [][]adapter.Result{results}}, nil)
+	return nil
 }
 
 func resultOf(value any, err error) adapter.Result {

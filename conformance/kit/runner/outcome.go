@@ -70,6 +70,9 @@ func (o Outcome) ListedAsFlaky() bool {
 	return o.Verdict.Judged() && o.Known != nil && o.Known.Verdict == Flaky
 }
 
+// Stalled reports whether the case failed at pub-sub's step reached.
+func (o Outcome) Stalled() bool { return o.Divergence != nil && o.Divergence.Handled != nil }
+
 // WrongStep returns the index of the step that failed, crashed or hung, or [Constructor]. It returns
 // nil if the step is unknown.
 func (o Outcome) WrongStep() *int {

@@ -32,7 +32,13 @@ func (s span) String() string {
 	return fmt.Sprintf("%d-%d=%s", s.from, s.to, s.sum)
 }
 
-func (s span) contains(other span) bool { return s.from <= other.from && other.to <= s.to }
+// among returns the bounds of the sorted spans that begin within s.
+func (s span) among(spans []span) (from, to int) {
+	byStart := func(other span, step int) int { return other.from - step }
+	from, _ = slices.BinarySearchFunc(spans, s.from, byStart)
+	to, _ = slices.BinarySearchFunc(spans, s.to+1, byStart)
+	return from, to
+}
 
 func checksum(text string) string {
 	return fmt.Sprintf("%04x", crc32.ChecksumIEEE([]byte(text))&0xffff)
@@ -122,26 +128,26 @@ func (s Symptom) Short() Symptom {
 type Worsening struct {
 	Index int // among the wrong steps
 	Step  int // its number
+	Last  int // the end of the range if that has changed, and any of its steps may be the cause; otherwise Step
 }
 
 // Worsening returns the first step of now that s does not have with the same result, or nil. ops has the operation of
 // each of those steps. An empty s says only that the case has failed. It then stands for the steps with the operation of
 // the first, so that one fault cannot hide all others.
 func (s Symptom) Worsening(now Symptom, ops []string) *Worsening {
-	old, spans := s.spans(), now.spans()
-	isSame := map[span]bool{}
-	for _, listed := range old {
-		within := slices.DeleteFunc(slices.Clone(spans), func(other span) bool { return !listed.contains(other) })
-		if len(within) > 0 && merge(within) == listed {
-			for _, other := range within {
-				isSame[other] = true
-			}
+	spans := now.spans()
+	isSame, last := make([]bool, len(spans)), make([]int, len(spans))
+	for _, listed := range s.spans() {
+		from, to := listed.among(spans)
+		matches := from < to && merge(spans[from:to]) == listed
+		for i := from; i < to; i++ {
+			isSame[i], last[i] = matches, listed.to
 		}
 	}
 	for i, wrong := range spans {
 		hasFirstOp := s == "" && (i >= len(ops) || ops[i] == ops[0])
-		if !isSame[wrong] && !hasFirstOp {
-			return &Worsening{i, wrong.from}
+		if !isSame[i] && !hasFirstOp {
+			return &Worsening{i, wrong.from, max(wrong.from, last[i])}
 		}
 	}
 	return nil
@@ -151,7 +157,7 @@ func (s Symptom) Worsening(now Symptom, ops []string) *Worsening {
 func (s Symptom) mendedIn(now Symptom) (step int, found bool) {
 	spans := now.spans()
 	for _, listed := range s.spans() {
-		if !slices.ContainsFunc(spans, listed.contains) {
+		if from, to := listed.among(spans); from == to {
 			return listed.from, true
 		}
 	}

@@ -65,7 +65,7 @@ func (t Tally) verdict(g goal) (Verdict, string) {
 		return Incomplete, fmt.Sprintf("%d of %d histories took longer than %v to check; are the times of the calls in nanoseconds?", t.unknown, t.Histories, searchLimit)
 	case t.Met < g.least:
 		return Incomplete, fmt.Sprintf("the threads met in only %d of %d histories instead of %d, so a race could not show; "+
-			`use more idle cores, or declare "serial": true`, t.Met, t.Histories, g.least)
+			`use more idle cores; an adapter that makes one call at a time must declare "serial": true`, t.Met, t.Histories, g.least)
 	}
 	return Pass, ""
 }
