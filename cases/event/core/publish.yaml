@@ -183,6 +183,37 @@ cases:
       - {call: [join, t, g, m], returns: [0]}
       - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: " a "}]}
 
+  - id: payload-that-looks-like-nothing-is-delivered
+    spec: [EB-21]
+    why: only blanks, the word null and a line end are payloads like any other
+    new: [1]
+    steps:
+      - {call: [create, t, 3], returns: true}
+      - {call: [publish, t, 0, " "], returns: 0}
+      - {call: [publish, t, 1, "null"], returns: 0}
+      - {call: [publish, t, 2, "\n"], returns: 0}
+      - {call: [join, t, g, m], returns: [0, 1, 2]}
+      - call: [poll, t, g, m, 3]
+        returns:
+          - {topic: t, partition: 0, offset: 0, payload: " "}
+          - {topic: t, partition: 1, offset: 0, payload: "null"}
+          - {topic: t, partition: 2, offset: 0, payload: "\n"}
+
+  - id: publish-of-an-earlier-payload-is-a-new-record
+    spec: [EB-05]
+    why: payloads that come again after others are different records
+    new: [8]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join, t, g, m], returns: [0]}
+      - {for: i, from: 0, to: 7, each: [{call: [publish, t, 0, p$(i%3)], returns: $(i)}]}
+      - for: i
+        from: 0
+        to: 7
+        each:
+          - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: $(i), payload: p$(i%3)}]}
+          - {call: [ack, t, g, m, 0, $(i)], returns: true}
+
   - id: publish-of-null-to-a-full-partition-is-invalid
     spec: [EB-04, EB-20]
     why: the payload is validated before the room is checked

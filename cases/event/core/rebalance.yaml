@@ -75,6 +75,23 @@ cases:
       - {call: [ack, t, g, b, 1, 1], returns: true}
       - {call: [poll, t, g, b, 64], returns: [{topic: t, partition: 1, offset: 2, payload: r2}]}
 
+  - id: rebalance-many-times-gives-up-no-record
+    spec: [EB-10]
+    why: a record comes again however often its delivery changes hands
+    new: [1]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join, t, g, b], returns: [0]}
+      - {call: [publish, t, 0, x], returns: 0}
+      - for: i
+        from: 1
+        to: 12
+        each:
+          - {call: [poll, t, g, b, 1], returns: [{topic: t, partition: 0, offset: 0, payload: x}]}
+          - {call: [join, t, g, a], returns: [0]}
+          - {call: [poll, t, g, a, 1], returns: [{topic: t, partition: 0, offset: 0, payload: x}]}
+          - {call: [leave, t, g, a], returns: true}
+
   - id: rebalance-away-and-back-loses-the-delivery
     spec: [EB-10]
     why: a partition that moves away and back has no delivery any more

@@ -37,12 +37,12 @@ class Stage:
     def call(self, operation: str, *arguments: object) -> dict[str, Any]:
         """Make a call, and return its result with its times."""
         targets = dict.fromkeys(OF_BROKER, self.broker) | dict.fromkeys(OF_ADAPTER, self)
+        began = time.perf_counter_ns()
         try:
-            method = getattr(targets[operation], operation)
-            began = time.perf_counter_ns()
-            return {"ok": method(*arguments), "at": [began, time.perf_counter_ns()]}
+            result = {"ok": getattr(targets[operation], operation)(*arguments)}
         except Exception as error:  # every error is a result
-            return {"error": type(error).__name__, "message": str(error)}
+            result = {"error": type(error).__name__, "message": str(error)}
+        return result | {"at": [began, time.perf_counter_ns()]}
 
     def subscribe(self, topic: str, name: str, rules: list[dict[str, Any]]) -> None:
         """Subscribe with a handler that follows the rules."""
