@@ -2,8 +2,6 @@ package main
 
 import (
 	"fmt"
-	"os"
-	"path/filepath"
 	"testing"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/runner"
@@ -14,11 +12,9 @@ import (
 // callsOf returns the flag for a corpus with one case, which expects this result of calls_of.
 // The right results are [[0, x, 1]] and [[0, x]].
 func callsOf(t *testing.T, result string) string {
-	folder := t.TempDir()
-	require.NoError(t, os.WriteFile(filepath.Join(folder, "a.yaml"), fmt.Appendf(nil, `{system: pubsub, cases: [{id: a, spec: [MY-01], why: b, steps: [
+	return "--cases=" + folderWith(t, fmt.Sprintf(`{system: pubsub, cases: [{id: a, spec: [MY-01], why: b, steps: [
 		{call: [create_topic, t], returns: true}, {call: [subscribe, t, a, []], returns: null}, {call: [publish, t, x], returns: 0},
-		{call: [drain], returns: 1}, {call: [calls_of, t, a], returns: %s}]}]}`, result), 0o600))
-	return "--cases=" + folder
+		{call: [drain], returns: 1}, {call: [calls_of, t, a], returns: %s}]}]}`, result))
 }
 
 func TestRun_FormsOfCallsOf(t *testing.T) {

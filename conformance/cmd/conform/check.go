@@ -127,7 +127,7 @@ func (f *checkFlags) run(ctx context.Context, stdout io.Writer, patterns []strin
 		if t.own != nil && t.own.Serial && len(f.targets.own) == 0 {
 			continue
 		}
-		surfaces := []runner.Surface{t.surface(f.targets.timeout, f.targets.profiles)}
+		surfaces := []runner.Surface{t.needing(f.systems, &f.targets)}
 		o := runner.Options{Script: f.script, OverlapTime: overlapTime}
 		reports = append(reports, runner.Run(ctx, surfaces, chosen.cases, o)...)
 		if ctx.Err() != nil {

@@ -128,7 +128,7 @@ func TestCheck_ExitCodes(t *testing.T) {
 		code int
 	}{
 		{"it ends over a history", []string{stub("half"), few}, runner.ExitFailed},
-		{"a system that it has not", []string{stub("message"), few, "--system=event"}, runner.ExitIncomplete},
+		{"a system that it has not", []string{stub("message"), few, "--system=event"}, runner.ExitBroken},
 		{"it does not start", []string{stub("exits"), few}, runner.ExitBroken},
 		{"no histories", []string{stub("faithful"), "--histories=0"}, runner.ExitUsage},
 		{"one thread", []string{stub("faithful"), "--threads=1"}, runner.ExitUsage},

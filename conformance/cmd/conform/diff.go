@@ -14,12 +14,11 @@ const diffLong = `Compare two reports that run or check wrote with --json. The o
 from run --write-baseline. Results belong together if they have the same case
 and the same surface name. While the list of known failures has a case as flaky,
 the case is neither newly failing nor mended. If the old report lacks the wrong
-steps of a failure, that failure stands for the steps of one operation.
+steps of a failure, that failure stands for one operation, and no lost record.
 
-  newly failing   fails now, and did not fail before or is new; or returned a
-                  wrong result before, and has another wrong step or result,
-                  crashes or times out now; or failed only an extension before,
-                  and fails the core now
+  newly failing   fails now, and did not fail before or is new; or has another
+                  verdict, wrong step or wrong result than its old failure; or
+                  failed only an extension before, and fails the core now
   mended          failed before, and passes now
   gone            passed or failed before, but now it is missing, does not
                   apply or has no result
@@ -29,9 +28,9 @@ steps of a failure, that failure stands for the steps of one operation.
 
 Exit codes. If several apply, the first in the order 2, 4, 1, 3 wins:
 
-  0  nothing is worse than before, although cases may still fail
+  0  nothing is worse, except for new known failures; cases may still fail
   1  a case is newly failing, and not in the new run's list of known failures;
-     or a known failure has a new wrong step, or has spread to the core;
+     or a known failure has changed, or has spread to the core;
      or a profile is worse, because a case no longer applies to the broker
   2  wrong usage, a file that is not a report, or no surface in common
   3  a result is gone, a case has no result, or no case ran on a surface, or

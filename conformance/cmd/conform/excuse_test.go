@@ -22,6 +22,7 @@ const deliveryCase = `{system: event, cases: [{id: one, spec: [EB-12], why: b, n
 const (
 	nullCreate   = `s/"ok":true/"ok":null/`
 	wrongPayload = `s/"payload":"a"/"payload":"b"/`
+	wrongJoin    = `s/"ok":\[0\]/"ok":[]/`
 	lostRecord   = `s/\[{"offset[^]]*\]/[]/`
 )
 
@@ -69,6 +70,12 @@ func TestExcuse_WithoutSteps(t *testing.T) {
 		assert.Equal(t, runner.ExitFailed, code, "%s: %s", line, out)
 		assert.Contains(t, out, "→   4 poll t g m 1", line)
 		assert.Contains(t, out, "the known failure in line 1 ", line)
+		for _, fault := range []string{lostRecord, wrongPayload} {
+			code, out = runWithFaults(t, "--known-failing=known", fault)
+			assert.Equal(t, runner.ExitFailed, code, "%s: %s", line, out)
+		}
+		code, out = runWithFaults(t, "--known-failing=known", nullCreate, wrongJoin)
+		assert.Equal(t, runner.ExitFailed, code, "%s: %s", line, out)
 
 		runWithFaults(t, "--write-known-failing=known", nullCreate, lostRecord)
 		assert.Regexp(t, `^one +mine +fail:1=\w{4},4=\w{4} +my reason\n$`, contents(t, "known"), line)
@@ -79,6 +86,25 @@ func TestExcuse_FlakyCaseThatVariesBetweenProcesses(t *testing.T) {
 	inFolderWith(t, map[string]string{"a.yaml": deliveryCase, "known": "one mine flaky r"})
 	code, out := runWithFaults(t, "--known-failing=known", nullCreate, `s/"payload":"a"/"payload":"'$$'"/`)
 	assert.Equal(t, runner.ExitOK, code, out)
+
+	require.NoError(t, os.WriteFile("known", []byte("* mine flaky r"), 0o600))
+	for _, tc := range []struct {
+		flag string
+		code int
+	}{{"--known-failing", runner.ExitFailed}, {"--write-known-failing", runner.ExitFailed}, {"--known-failing", runner.ExitOK}} {
+		code, out = runWithFaults(t, tc.flag+"=known", `s/"payload":"a"/"payload":"'$$'"/`)
+		assert.Equal(t, tc.code, code, "a lost record needs a line of its own: %s", out)
+	}
+}
+
+// A job may have this flag in place of --known-failing.
+func TestExcuse_WritingTheListLeavesTheReportsRed(t *testing.T) {
+	inFolderWith(t, map[string]string{"a.yaml": deliveryCase})
+	runWithFaults(t, "--write-baseline=main.json")
+	runWithFaults(t, "--write-known-failing=known --junit=x", lostRecord)
+	assert.Contains(t, contents(t, "x"), `failures="1"`)
+	code, out, _ := conform(t, "diff", "main.json", "new.json")
+	assert.Equal(t, runner.ExitFailed, code, out)
 }
 
 func TestExcuse_BaselineWithoutSteps(t *testing.T) {
@@ -93,7 +119,7 @@ func TestExcuse_BaselineWithoutSteps(t *testing.T) {
 	runWithFaults(t, "", nullCreate, lostRecord)
 	code, out, _ = conform(t, "diff", "main.json", "new.json")
 	assert.Equal(t, runner.ExitFailed, code)
-	assert.Contains(t, out, "Step 4 (poll) is wrong, too")
+	assert.Contains(t, out, "Step 4 is wrong. The old report does not say")
 
 	for files, cause := range map[string]string{"new.json main.json": "the second file is a baseline", "new.json ./new.json": "the same file"} {
 		code, _, stderr := conform(t, strings.Fields("diff "+files)...)

@@ -137,10 +137,13 @@ func (f *reportFiles) write(d *report.Document) error {
 	return errors.Join(f.writeFile(f.html, d.HTML), f.writeFile(f.json, d.JSON), f.writeFile(f.markdown, d.Markdown), f.writeFile(f.badge, d.Badge))
 }
 
+func (f *reportFiles) writeBaseline(run report.Run) error {
+	return f.writeFile(f.baseline, func(w io.Writer) error { return report.Baseline(w, run, version) })
+}
+
 // writeRun writes the reports of a run.
 func (f *reportFiles) writeRun(run report.Run) error {
 	err := f.writeFile(f.junit, func(w io.Writer) error { return report.JUnit(w, run) })
-	err = errors.Join(err, f.writeFile(f.baseline, func(w io.Writer) error { return report.Baseline(w, run, version) }))
 	if !f.needsDocument() {
 		return err
 	}

@@ -103,7 +103,7 @@ func (f *fuzzFlags) run(cmd *cobra.Command) error {
 	}
 	var surfaces []runner.Surface
 	for _, t := range targets {
-		surfaces = append(surfaces, t.surface(f.targets.timeout, f.targets.profiles))
+		surfaces = append(surfaces, t.needing(f.systems, &f.targets))
 	}
 	if _, err := fmt.Fprintf(cmd.OutOrStdout(), "--seed %d draws the same traces\n\n", o.Seed); err != nil {
 		return err

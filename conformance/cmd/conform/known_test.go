@@ -57,7 +57,7 @@ func TestWriteKnown_ChangesNothingAfterAnError(t *testing.T) {
 		assert.Contains(t, stderr, reason)
 		entries, err := os.ReadDir(".")
 		require.NoError(t, err)
-		assert.Len(t, entries, len(files), flags)
+		assert.Len(t, entries, len(files)+1, flags) // with the contract
 		for name, content := range files {
 			assert.Equal(t, content, contents(t, name), flags)
 		}

@@ -8,7 +8,6 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
-	"strings"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/eventbroker/eventbroker/conformance/kit/report"
@@ -66,10 +65,10 @@ func (s sources) checkOnModel(cases []corpus.Case) error {
 	if len(cases) == 0 {
 		return nil
 	}
-	isUsers := s.usersClauses()
+	isOwn := s.ownClauses()
 	var problems []error
 	for _, c := range cases {
-		if slices.ContainsFunc(c.Spec, isUsers) {
+		if slices.ContainsFunc(c.Spec, func(id string) bool { return isOwn[id] }) {
 			continue
 		}
 		if d := runner.JudgeByModel(&c); d != nil {
@@ -93,17 +92,16 @@ func checkThreads(c *corpus.Case) error {
 	return err
 }
 
-// usersClauses returns a test for the clauses that the model cannot know. With the letters of built-in clauses, a new
-// number counts only if a user's contract has it, because it may be misspelt.
-func (s sources) usersClauses() func(id string) bool {
-	builtInClauses, all := sources{}.contract(), s.contract()
-	has := func(clauses []corpus.Clause, prefix string) bool {
-		return slices.ContainsFunc(clauses, func(c corpus.Clause) bool { return strings.HasPrefix(c.ID, prefix) })
+// ownClauses returns the clauses that only the user's contracts have, so that the model cannot know them.
+func (s sources) ownClauses() map[string]bool {
+	isOwn := map[string]bool{}
+	for _, c := range s.contract() {
+		isOwn[c.ID] = true
 	}
-	return func(id string) bool {
-		letters, _, _ := strings.Cut(id, "-")
-		return !has(builtInClauses, letters) || (has(all, id) && !has(builtInClauses, id))
+	for _, c := range (sources{}).contract() {
+		delete(isOwn, c.ID)
 	}
+	return isOwn
 }
 
 var ownModule = regexp.MustCompile(`^module github\.com/eventbroker/eventbroker\r?\n`)

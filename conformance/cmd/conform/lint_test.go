@@ -23,7 +23,7 @@ func conform(t *testing.T, args ...string) (code int, stdout, stderr string) {
 // folderWith is a corpus of one file.
 func folderWith(t *testing.T, content string) string {
 	folder := t.TempDir()
-	require.NoError(t, os.WriteFile(filepath.Join(folder, "x.yaml"), []byte(content), 0o644))
+	writeCases(t, filepath.Join(folder, "x.yaml"), content)
 	return folder
 }
 

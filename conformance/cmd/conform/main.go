@@ -81,6 +81,7 @@ makes the calls, and writes the results to standard output.`,
 			return errors.New("a command is missing, for example run")
 		},
 	}
+	root.InitDefaultVersionFlag() // now, because otherwise -v takes the command for its value
 	root.CompletionOptions.DisableDefaultCmd = true
 	root.AddCommand(runCommand(), diffCommand(), listCommand(), showCommand(), explainCommand(), lintCommand(),
 		adaptersCommand(), doctorCommand(), fuzzCommand(), checkCommand(), mutateCommand(), programCommand())

@@ -13,7 +13,7 @@ import (
 )
 
 func TestUsage(t *testing.T) {
-	for _, args := range [][]string{{}, {"no-such-command"}, {"--no-such-flag"}, {"adapters", "x"}, {"show"}, {"doctor", "x"}} {
+	for _, args := range [][]string{{}, {"no-such-command"}, {"--no-such-flag"}, {"adapters", "x"}, {"show"}, {"doctor", "x"}, {"-v", "run"}} {
 		code, _, stderr := conform(t, args...)
 		assert.Equal(t, runner.ExitUsage, code, args)
 		assert.Contains(t, stderr, "--help", args)

@@ -24,7 +24,15 @@ func inFolderWith(t *testing.T, files map[string]string) {
 	t.Chdir(t.TempDir())
 	for name, content := range files {
 		require.NoError(t, os.MkdirAll(filepath.Dir(name), 0o700))
-		require.NoError(t, os.WriteFile(name, []byte(content), 0o600))
+		writeCases(t, name, content)
+	}
+}
+
+// writeCases writes a file. If it names the clause MY-01, its folder gets a contract with this clause.
+func writeCases(t *testing.T, name, content string) {
+	require.NoError(t, os.WriteFile(name, []byte(content), 0o600))
+	if strings.Contains(content, "MY-01") {
+		require.NoError(t, os.WriteFile(filepath.Join(filepath.Dir(name), "CONTRACT.md"), []byte("MY-01 a\n"), 0o600))
 	}
 }
 

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
+	"github.com/eventbroker/eventbroker/conformance/kit/profile"
 	"github.com/eventbroker/eventbroker/conformance/kit/report"
 	"github.com/eventbroker/eventbroker/conformance/kit/runner"
 	"github.com/eventbroker/eventbroker/conformance/kit/surface"
@@ -97,11 +98,12 @@ that matches no case only gets a warning.
 
 After fail, conform writes the wrong steps with checksums of their results. Any
 other wrong step or result is a new failure. A plain fail excuses only the steps
-with the same operation as the first wrong step. So does flaky, if a case
-without threads fails in the same way in %d runs.
+with the same operation as the first wrong step, and no lost record. So does
+flaky, if a case without threads fails in the same way in %d runs. A pattern
+with flaky never excuses a lost record.
 
---write-known-failing writes or updates such a list. The exit code is 1 if the
-old list did not excuse all failures. The run waits for each case that hangs. To
+--write-known-failing writes or updates such a list. The exit code and the
+reports still follow the old list. The run waits for each case that hangs. To
 find flaky cases, it then repeats the others for about a minute on each surface.
 A case is flaky if it hangs, fails with threads, or has varying results.
 Comments and reasons stay, and a pattern with fail becomes a line for each case.
@@ -216,43 +218,54 @@ func (f *runFlags) run(cmd *cobra.Command, patterns []string) error {
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
-	if err := f.conclude(ctx, p, &run, cmd.ErrOrStderr()); err != nil {
+	if err := p.examine(ctx, run.Reports, f.targets.profiles); err != nil {
 		return err
 	}
+	newest := p.known
+	if f.known.written != "" {
+		if newest, err = f.known.write(ctx, p, run.Reports, cmd.ErrOrStderr()); err != nil {
+			return err
+		}
+	}
+	// The old list judges the run, because a job may write the list each time. Only the baseline has the new list.
+	baseline, run := f.judged(run, p, newest), f.judged(run, p, p.known)
 	if run.Exit == runner.ExitBroken && f.files.baseline != "" {
 		cmd.PrintErrf("%s is not written, because an adapter is broken\n", f.files.baseline)
 		f.files.baseline = ""
 	}
-	if err := errors.Join(f.files.writeRun(run), report.Text(stdout, run, f.verbose)); err != nil {
+	if err := errors.Join(f.files.writeBaseline(baseline), f.files.writeRun(run), report.Text(stdout, run, f.verbose)); err != nil {
 		return err
 	}
 	return exitWith(run.Exit)
 }
 
-// conclude compares the reports with what is required and known, and sets the exit code.
-func (f *runFlags) conclude(ctx context.Context, p plan, run *report.Run, notices io.Writer) error {
-	ofProfiles, err := inProfiles(p.all, f.targets.profiles)
+// examine adds to the reports whether a required feature is missing, and which flaky cases are steady.
+func (p plan) examine(ctx context.Context, reports []runner.Report, profiles profile.Selection) error {
+	ofProfiles, err := inProfiles(p.all, profiles)
 	if err != nil {
 		return err
 	}
 	for i, s := range p.surfaces {
-		s.CheckRequired(&run.Reports[i], ofProfiles)
-		runner.FindSteady(ctx, s, &run.Reports[i], p.known)
+		s.CheckRequired(&reports[i], ofProfiles)
+		runner.FindSteady(ctx, s, &reports[i], p.known)
 	}
-	if f.known.written != "" {
-		run.NewlyKnown = runner.CountUnexcused(p.known, run.Reports)
-		if p.known, err = f.known.write(ctx, p, run.Reports, notices); err != nil {
-			return err
-		}
+	return ctx.Err()
+}
+
+// judged returns a copy of the run that is compared with a list of known failures, and has its exit code.
+func (f *runFlags) judged(run report.Run, p plan, known []runner.Known) report.Run {
+	run.Reports = slices.Clone(run.Reports)
+	for i, r := range run.Reports {
+		run.Reports[i].Outcomes = slices.Clone(r.Outcomes)
 	}
-	run.Stale = runner.Compare(p.known, run.Reports, p.all, f.targets.names())
-	run.Orphans = runner.Orphans(p.known, p.all)
+	run.Stale = runner.Compare(known, run.Reports, p.all, f.targets.names())
+	run.Orphans = runner.Orphans(known, p.all)
 	run.Unused = p.unused(run.Reports)
 	if f.targets.areDefault() {
 		run.Reports = withoutUnused(run.Reports)
 	}
 	run.SetExit()
-	return ctx.Err()
+	return run
 }
 
 // withoutUnused removes the surfaces to which no case applies, unless none would be left.

@@ -46,7 +46,7 @@ func TestAdapters_CommandsWorkByThemselves(t *testing.T) {
 // Windows allows no such name.
 func TestRun_TextStaysText(t *testing.T) {
 	folder := t.TempDir()
-	require.NoError(t, os.WriteFile(filepath.Join(folder, "\x1b\nforged.yaml"), []byte(failingCase), 0o600))
+	writeCases(t, filepath.Join(folder, "\x1b\nforged.yaml"), failingCase)
 	for known, want := range map[string]string{
 		"":                       `\u{1b}\u{a}forged.yaml:3`,
 		"\x1b faithful fail r":   `line 1: \u{1b} on faithful`,

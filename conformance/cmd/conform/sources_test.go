@@ -69,9 +69,19 @@ func TestNoReportIsGreenIfAnInputDidNotRun(t *testing.T) {
 	conform(t, "run", stub("faithful"), "--cases=good.yaml", "--cases=threads.yaml", "--json=j", "--junit=x", "--write-baseline=b")
 	assert.Contains(t, contents(t, "j"), `"tone": "warning"`)
 	assert.Contains(t, contents(t, "x"), `<error message="NOT RUN  threads.yaml`)
+	conform(t, "check", stub("faithful"), "--junit=x")
+	assert.Contains(t, contents(t, "x"), `<error message="no case has a result"`)
 	code, out, _ := conform(t, "diff", "b", "j")
 	assert.Equal(t, runner.ExitIncomplete, code)
 	assert.Contains(t, out, "NOT RUN  threads.yaml")
+}
+
+func TestANamedSystemMustRun(t *testing.T) {
+	for _, command := range []string{"fuzz", "check"} {
+		code, out, _ := conform(t, command, stub("message"), "--system=event,message")
+		assert.Equal(t, runner.ExitBroken, code, command)
+		assert.Contains(t, out, "its hello lacks event", command)
+	}
 }
 
 func TestEveryCommandRefusesASecondValue(t *testing.T) {

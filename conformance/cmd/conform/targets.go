@@ -148,6 +148,15 @@ func (t target) surface(timeout time.Duration, profiles profile.Selection) runne
 	return s
 }
 
+// needing returns the surface for a command with --system. A user's adapter must have these systems.
+func (t target) needing(systems []string, from *targets) runner.Surface {
+	s := t.surface(from.timeout, from.profiles)
+	if t.own == nil {
+		s.Require = systems
+	}
+	return s
+}
+
 // built checks that the adapter has been built before it is started.
 func (t target) built(start func(context.Context) (runner.Adapter, error)) func(context.Context) (runner.Adapter, error) {
 	return func(ctx context.Context) (runner.Adapter, error) {

@@ -161,6 +161,9 @@ func resultOf(o runner.Outcome) Result {
 	r := verdictOf(o)
 	r.Sentence, r.Micros = timeline.Clip(Sentence(o)), new(o.Took.Microseconds())
 	r.Calls, r.Stderr = o.WrongCalls(), printableText(o.Stderr)
+	if d := o.BeyondPlain(); d != nil {
+		r.Beyond = new(d.Step + 1)
+	}
 	if t := o.Histories; t != nil && t.Histories > 0 {
 		r.Histories = fmt.Sprintf("Checked %s with %d calls, of which %.1f %% overlapped.", plural(t.Histories, "history", "histories"), t.Calls, t.Share())
 	}

@@ -34,7 +34,7 @@ type Kind string
 
 // Kinds of changes.
 const (
-	NewlyFailing Kind = "newly failing" // also a new case, and a failure with another wrong step, or that became a crash or a timeout, or reached the core
+	NewlyFailing Kind = "newly failing" // also a new case, and a failure with another verdict or wrong step, or that reached the core
 	Gone         Kind = "gone"          // the case was judged, and is not any more
 	Mended       Kind = "mended"
 )
@@ -71,9 +71,8 @@ func (d *Document) Compare(old *Document) error {
 		if was.Flaky { // it counts again as soon as it has left the list
 			return now.red()
 		}
-		endsAdapter := now.red() && was.Verdict == runner.Fail && now.Verdict != runner.Fail
 		isNew := now.Verdict.Failed() && !was.Verdict.Failed()
-		return isNew || endsAdapter || failsEarlierProfile(was, now) || failsOtherwise(was, now) != ""
+		return isNew || failsEarlierProfile(was, now) || failsOtherwise(was, now) != ""
 	}
 	add := func(k key, kind Kind, sentence string) {
 		d.Diff.Changes = append(d.Diff.Changes, Change{k.name, k.surface, kind, sentence})
@@ -178,25 +177,25 @@ func failsEarlierProfile(was, now profiledResult) bool {
 	return to == profile.Core || (was.Profile != "" && now.Profile == "")
 }
 
-// failsOtherwise names a wrong step that the old failure of a case did not have. It returns "" if there is none.
+// failsOtherwise says how a failure differs from the old failure of its case. It returns "" if it is the same failure.
 func failsOtherwise(was, now profiledResult) string {
-	if was.Verdict != runner.Fail || now.Verdict != runner.Fail || was.Flaky || now.Flaky {
+	if !was.Verdict.Failed() || !now.Verdict.Failed() || was.Flaky || now.Flaky {
 		return ""
 	}
-	worse := was.Wrong.Worsening(now.Wrong, now.Calls)
 	// A report without the wrong steps still has the first, unless it is a baseline.
 	isEarlier := was.Step != nil && was.Anomaly == "" && now.Step != nil && *now.Step < *was.Step
-	if was.Wrong == "" && isEarlier && now.Calls != nil {
-		return fmt.Sprintf("Step %d (%s) was right before.", *now.Step, now.Calls[0])
+	switch worse := was.Wrong.Worsening(now.Wrong); {
+	case was.Verdict != now.Verdict:
+		return fmt.Sprintf("The verdict was %s, and is now %s.", was.Verdict, now.Verdict)
+	case worse == nil || worse.Index >= len(now.Calls):
+	case was.Wrong != "":
+		return fmt.Sprintf("Step %d (%s) has a wrong result that it did not have before.", worse.Step, now.Calls[worse.Index])
+	case isEarlier:
+		return fmt.Sprintf("Step %d (%s) was right before.", worse.Step, now.Calls[0])
+	case now.Beyond != nil:
+		return fmt.Sprintf("Step %d is wrong. The old report does not say whether it was wrong before, so write that report again.", *now.Beyond)
 	}
-	if worse == nil || worse.Index >= len(now.Calls) {
-		return ""
-	}
-	step := fmt.Sprintf("Step %d (%s)", worse.Step, now.Calls[worse.Index])
-	if was.Wrong == "" {
-		return step + " is wrong, too. The old report does not say whether it was wrong before, so write that report again."
-	}
-	return step + " has a wrong result that it did not have before."
+	return ""
 }
 
 func (d *Diff) of(kind Kind) []Change {

@@ -115,6 +115,7 @@ type Result struct {
 	Step      *int           `json:"step,omitempty" jsonschema:"The number of the step that failed, crashed or hung; in the history if there is one."`
 	Wrong     runner.Symptom `json:"wrong,omitempty" jsonschema:"The numbers of all wrong steps, each with a checksum of its result."`
 	Calls     []string       `json:"wrong_calls,omitempty" jsonschema:"The operation of each wrong step."`
+	Beyond    *int           `json:"beyond_plain,omitempty" jsonschema:"The first wrong step that has another operation than the steps before it, or lacks a record. An excuse without steps does not cover it."`
 	Again     string         `json:"again,omitempty" jsonschema:"The command that runs the case again."`
 	Profile   string         `json:"profile,omitempty" jsonschema:"The profile for which the result counts, if it differs from the case's: the calls are random, or only an extension's part of a result is wrong."`
 	Hint      string         `json:"hint,omitempty" jsonschema:"For a failure outside the core: its profile, and how to leave that out."`

@@ -59,13 +59,13 @@ func Failure(surface string, o runner.Outcome, next Next) string {
 // exceeds says why the entry of the list does not excuse a failure.
 func exceeds(o runner.Outcome) string {
 	k, why := o.Exceeds, "was written for other results"
-	switch worse := k.Steps.Worsening(o.Symptom(), o.WrongCalls()); {
+	switch worse := k.Steps.Worsening(o.Symptom()); {
 	case worse != nil && worse.Last > worse.Step:
 		why += fmt.Sprintf(" in steps %d through %d, which may also mean that one of them is mended", worse.Step, worse.Last)
 	case k.Verdict == runner.Flaky:
-		why = "says flaky, but the case always fails in this way"
+		why = "says flaky, but the case always fails in this way, or a pattern would hide a lost record"
 	case k.Steps == "":
-		why = "names no steps, so it excuses only the first operation that is wrong"
+		why = "names no steps, so it excuses only the first operation that is wrong, and no lost record"
 	}
 	return fmt.Sprintf("the known failure in %s %s; to accept this, use --write-known-failing", k.Place(), why)
 }

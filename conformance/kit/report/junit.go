@@ -80,6 +80,9 @@ func suiteOf(run Run, r runner.Report) junitSuite {
 	for _, o := range r.Outcomes {
 		s.add(junitOf(run, r, o))
 	}
+	if r.Broken == nil && r.Count(judged) == 0 {
+		s.add(junitCase{Class: r.Surface, Name: "cases", Error: &junitFault{Message: "no case has a result"}})
+	}
 	if r.Broken != nil {
 		s.add(junitCase{Class: r.Surface, Name: "adapter", Error: &junitFault{r.Broken.Error(), r.Stderr}})
 	}

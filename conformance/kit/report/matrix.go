@@ -78,7 +78,6 @@ func Sum(run Run) string {
 		{total(of(runner.Crash)), "crashed"},
 		{total(of(runner.Timeout)), "timed out"},
 		{total(known), "known"},
-		{run.NewlyKnown, "new in the list of known failures"},
 		{total(notApplicable), "not applicable"},
 		{run.LeftOut, "of your cases outside --profile"},
 		{total(incomplete), "without a result"},

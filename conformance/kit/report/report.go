@@ -25,8 +25,7 @@ type Run struct {
 	Exit     int
 	Seed     *uint64 // of the shuffle; nil if the cases ran in order
 
-	NewlyKnown int // failures that this run has added to the list of known failures
-	LeftOut    int // the user's own cases that are outside the selected profiles
+	LeftOut int // the user's own cases that are outside the selected profiles
 
 	CountRounds bool // the last line also has the rounds of the concurrent cases
 	Brief       bool // after a success, the text leaves out the profiles, and has one line for all cases that do not apply
@@ -40,13 +39,9 @@ type Run struct {
 	Show string // the command that prints a whole case, if its id is added; "" to leave out the hint
 }
 
-// SetExit sets the exit code. Writing a list does not make new failures pass, because a job may do that in every run.
+// SetExit sets the exit code.
 func (run *Run) SetExit() {
-	run.Exit = runner.Exit(run.Reports, run.Stale)
-	switch {
-	case run.NewlyKnown > 0 && run.Exit != runner.ExitBroken:
-		run.Exit = runner.ExitFailed
-	case len(run.Unused) > 0 && run.Exit == runner.ExitOK:
+	if run.Exit = runner.Exit(run.Reports, run.Stale); run.Exit == runner.ExitOK && len(run.Unused) > 0 {
 		run.Exit = runner.ExitIncomplete
 	}
 }

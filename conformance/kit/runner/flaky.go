@@ -83,9 +83,7 @@ func FindSteady(ctx context.Context, s Surface, r *Report, list []Known) {
 	for i, o := range r.Outcomes {
 		entry := entryFor(list, o.Case, r.Surface)
 		isFlaky := entry != nil && entry.Verdict == Flaky && !o.failedWithThreads()
-		asSteady := o
-		asSteady.steady = true
-		if isFlaky && o.Verdict == Fail && !entry.excuses(asSteady) {
+		if isFlaky && entry.excuses(o) && o.BeyondPlain() != nil {
 			suspects = append(suspects, &r.Outcomes[i])
 		}
 	}
@@ -113,6 +111,9 @@ func (t *trial) add(again Outcome) {
 	t.spent += again.Took
 	if t.differs(again) {
 		t.Verdict = Flaky
+		if again.firstLoss() != nil { // a pattern would not excuse this run
+			t.Wrong = again.Wrong
+		}
 	}
 }
 

@@ -51,14 +51,19 @@ func (k *Known) accepts(v Verdict) bool { return k.Verdict == v || (k.Verdict ==
 // exceededBy reports whether the case fails in another way than the entry was written for. It also returns the first
 // wrong result that shows this, or nil if the threads have failed.
 func (k *Known) exceededBy(o Outcome) (*Divergence, bool) {
-	isCompared := k.Verdict == Fail || (k.Verdict == Flaky && o.steady)
-	if o.Verdict != Fail || !isCompared {
-		return nil, false
+	var beyond *Divergence
+	switch {
+	case k.Verdict == Fail && k.Steps != "":
+		if worse := k.Steps.Worsening(o.Symptom()); worse != nil {
+			return &o.Wrong[worse.Index], true
+		}
+		return nil, o.Verdict == Fail && o.Wrong == nil
+	case k.Verdict == Fail, k.Verdict == Flaky && o.steady:
+		beyond = o.BeyondPlain()
+	case k.Verdict == Flaky && k.isPattern():
+		beyond = o.firstLoss()
 	}
-	if worse := k.Steps.Worsening(o.Symptom(), o.WrongCalls()); worse != nil {
-		return &o.Wrong[worse.Index], true
-	}
-	return nil, k.Steps != "" && o.Wrong == nil
+	return beyond, beyond != nil
 }
 
 // excuses reports whether the entry, which may be nil, covers the result.
@@ -68,14 +73,6 @@ func (k *Known) excuses(o Outcome) bool {
 	}
 	_, exceeded := k.exceededBy(o)
 	return !exceeded
-}
-
-// CountUnexcused returns the number of failures that the list does not cover.
-func CountUnexcused(list []Known, reports []Report) (n int) {
-	for _, r := range reports {
-		n += r.Count(func(o Outcome) bool { return o.Verdict.Failed() && !entryFor(list, o.Case, r.Surface).excuses(o) })
-	}
-	return n
 }
 
 // entryFor returns the entry with the id of the case, otherwise the first pattern that matches it, otherwise nil.

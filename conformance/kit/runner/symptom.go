@@ -131,10 +131,8 @@ type Worsening struct {
 	Last  int // the end of the range if that has changed, and any of its steps may be the cause; otherwise Step
 }
 
-// Worsening returns the first step of now that s does not have with the same result, or nil. ops has the operation of
-// each of those steps. An empty s says only that the case has failed. It then stands for the steps with the operation of
-// the first, so that one fault cannot hide all others.
-func (s Symptom) Worsening(now Symptom, ops []string) *Worsening {
+// Worsening returns the first step of now that s does not have with the same result, or nil.
+func (s Symptom) Worsening(now Symptom) *Worsening {
 	spans := now.spans()
 	isSame, last := make([]bool, len(spans)), make([]int, len(spans))
 	for _, listed := range s.spans() {
@@ -145,8 +143,7 @@ func (s Symptom) Worsening(now Symptom, ops []string) *Worsening {
 		}
 	}
 	for i, wrong := range spans {
-		hasFirstOp := s == "" && (i >= len(ops) || ops[i] == ops[0])
-		if !isSame[i] && !hasFirstOp {
+		if !isSame[i] {
 			return &Worsening{i, wrong.from, max(wrong.from, last[i])}
 		}
 	}

@@ -37,15 +37,11 @@ func TestSymptom_Worsening(t *testing.T) {
 		7:  symptomOf("a", nil, "a", "a", "a", "a", "a", "a", "a"), // a range cannot tell which of its steps is new
 		10: symptomOf(nil, nil, nil, nil, nil, nil, "a", nil, "a", "a"),
 	} {
-		worse := old.Worsening(now, nil)
+		worse := old.Worsening(now)
 		require.NotNil(t, worse, step)
 		assert.Equal(t, step, worse.Step)
 	}
-	assert.Equal(t, &runner.Worsening{Index: 5, Step: 7, Last: 9}, old.Worsening(symptomOf("a", nil, "a", "a", "a", "a", "a"), nil))
-	assert.Nil(t, old.Worsening(symptomOf("a", nil, "a", "a", "a", "a", "a", nil, "a"), nil))
-	assert.Nil(t, old.Worsening(symptomOf(nil, nil, "a"), nil), "fewer steps are wrong")
-
-	var unknown runner.Symptom
-	assert.Nil(t, unknown.Worsening(symptomOf("a", "b"), []string{"create", "create"}))
-	assert.Equal(t, &runner.Worsening{Index: 1, Step: 3, Last: 3}, unknown.Worsening(symptomOf("a", nil, "b"), []string{"create", "poll"}))
+	assert.Equal(t, &runner.Worsening{Index: 5, Step: 7, Last: 9}, old.Worsening(symptomOf("a", nil, "a", "a", "a", "a", "a")))
+	assert.Nil(t, old.Worsening(symptomOf("a", nil, "a", "a", "a", "a", "a", nil, "a")))
+	assert.Nil(t, old.Worsening(symptomOf(nil, nil, "a")), "fewer steps are wrong")
 }
