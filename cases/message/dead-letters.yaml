@@ -327,3 +327,17 @@ cases:
       - {call: [nack, t, h, 0, 1], returns: true}
       - {call: [dead_letters, t, g], returns: [{topic: t, offset: 0, payload: a, attempts: 1}]}
       - {call: [dead_letters, t, h], returns: [{topic: t, offset: 0, payload: a, attempts: 1}]}
+
+  - id: dead-letters-may-have-equal-payloads
+    spec: [MB-08]
+    why: two messages with the same payload are two dead letters
+    new: [1]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [publish, t, a], returns: 0}
+      - {call: [publish, t, a], returns: 1}
+      - {call: [poll, t, g], returns: {topic: t, offset: 0, payload: a, attempt: 1}}
+      - {call: [nack, t, g, 0, 1], returns: true}
+      - {call: [poll, t, g], returns: {topic: t, offset: 1, payload: a, attempt: 1}}
+      - {call: [nack, t, g, 1, 1], returns: true}
+      - {call: [dead_letters, t, g], returns: [{topic: t, offset: 0, payload: a, attempts: 1}, {topic: t, offset: 1, payload: a, attempts: 1}]}

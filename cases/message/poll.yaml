@@ -148,3 +148,15 @@ cases:
       - {call: [poll, orders, billing], returns: {topic: orders, offset: 1, payload: b, attempt: 2}}
       - {call: [ack, orders, billing, 1, 2], returns: true}
       - {call: [poll, orders, billing], returns: {topic: orders, offset: 2, payload: c, attempt: 1}}
+
+  - id: message-each-waiting-group-sees-a-new-message
+    spec: [MB-04]
+    why: several groups at the end of the log all get its next message
+    new: [1]
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [poll, t, g], returns: null}
+      - {call: [poll, t, h], returns: null}
+      - {call: [publish, t, a], returns: 0}
+      - {call: [poll, t, g], returns: {topic: t, offset: 0, payload: a, attempt: 1}}
+      - {call: [poll, t, h], returns: {topic: t, offset: 0, payload: a, attempt: 1}}

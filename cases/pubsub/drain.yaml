@@ -312,3 +312,15 @@ cases:
       - {call: [drain], returns: 4}
       - {call: [calls_of, t, slow], returns: [[0, a, 1], [0, a, 2], [0, a, 3], [1, b, 1], [2, c, 1]]}
       - {call: [calls_of, t, fast], returns: [[0, a, 1], [1, b, 1], [2, c, 1]]}
+
+  - id: pubsub-handler-gets-its-topic-after-it-has-published
+    spec: [PS-03]
+    why: publishing to another topic does not change the topic of the next calls
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [create_topic, u], returns: true}
+      - {call: [subscribe, t, A, [{match: a, do: [[publish, u, x]]}]], returns: null}
+      - {call: [publish, t, a], returns: 0}
+      - {call: [publish, t, b], returns: 1}
+      - {call: [drain], returns: 2}
+      - {call: [calls_of, t, A], returns: [[0, a], [1, b]]}

@@ -493,3 +493,16 @@ cases:
       - {call: [seek, t, B, 0], returns: true}
       - {call: [drain], returns: 0}
       - {call: [calls_of, t, B], returns: [[0, x, 1]]}
+
+  - id: pubsub-seek-passes-back-over-a-failed-message
+    spec: [PS-09]
+    why: after a seek, the sought message comes before the one that has failed
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [subscribe, t, A, [{match: b, times: 1, ret: false}]], returns: null}
+      - {call: [publish, t, a], returns: 0}
+      - {call: [publish, t, b], returns: 1}
+      - {call: [drain], returns: 1}
+      - {call: [seek, t, A, 0], returns: true}
+      - {call: [drain], returns: 2}
+      - {call: [calls_of, t, A], returns: [[0, a], [1, b], [0, a], [1, b]]}

@@ -256,3 +256,26 @@ cases:
       - {call: [subscribe, t, a, []], returns: null}
       - {call: [publish, t, x], returns: 0}
       - {call: [drain], returns: 1}
+
+  - id: pubsub-subscribe-again-starts-at-the-end
+    spec: [PS-02]
+    why: a new subscription does not continue where an old one with its name has stopped
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [subscribe, t, A, []], returns: null}
+      - {call: [publish, t, a], returns: 0}
+      - {call: [unsubscribe, t, A], returns: true}
+      - {call: [publish, t, b], returns: 1}
+      - {call: [subscribe, t, A, []], returns: null}
+      - {call: [offset, t, A], returns: 2}
+      - {call: [drain], returns: 0}
+
+  - id: pubsub-subscribe-in-a-handler-starts-behind-its-message
+    spec: [PS-02]
+    why: the end of the log includes what the same drain has published
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [subscribe, t, A, [{match: a, do: [[publish, t, b], [subscribe, t, B, []]]}]], returns: null}
+      - {call: [publish, t, a], returns: 0}
+      - {call: [drain], returns: 2}
+      - {call: [offset, t, B], returns: 2}

@@ -167,3 +167,14 @@ cases:
       - {call: [publish, u, x], returns: 0}
       - {call: [drain], returns: 1}
       - {call: [calls_of, u, A], returns: [[0, x, 1]]}
+
+  - id: pubsub-topic-that-is-created-again-keeps-its-subscriptions
+    spec: [PS-01]
+    why: creating an existing topic changes nothing
+    steps:
+      - {call: [create_topic, t], returns: true}
+      - {call: [subscribe, t, A, []], returns: null}
+      - {call: [create_topic, t], returns: false}
+      - {call: [publish, t, a], returns: 0}
+      - {call: [drain], returns: 1}
+      - {call: [calls_of, t, A], returns: [[0, a]]}

@@ -340,3 +340,31 @@ cases:
       - {call: [retry, t, g, m, 0, -1], raises: invalid_argument}
       - {call: [ack, t, g, a, 0, -1], raises: invalid_argument}
       - {call: [retry, t, g, a, 0, -1], raises: invalid_argument}
+
+  - id: group-does-not-know-the-members-of-another-group
+    spec: [EB-06]
+    why: a member of one group is a stranger in another group of the topic
+    new: [1]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join, t, g, a], returns: [0]}
+      - {call: [join, t, h, b], returns: [0]}
+      - {call: [publish, t, 0, x], returns: 0}
+      - {call: [poll, t, g, b, 1], returns: []}
+      - {call: [poll, t, g, a, 1], returns: [{topic: t, partition: 0, offset: 0, payload: x}]}
+      - {call: [ack, t, g, b, 0, 0], returns: false}
+
+  - id: group-without-members-outlasts-a-new-group
+    spec: [EB-11]
+    why: creating a group removes no other group
+    new: [1]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join, t, g, a], returns: [0]}
+      - {call: [leave, t, g, a], returns: true}
+      - {call: [join, t, h, a], returns: [0]}
+      - {call: [publish, t, 0, x], returns: 0}
+      - {call: [poll, t, h, a, 1], returns: [{topic: t, partition: 0, offset: 0, payload: x}]}
+      - {call: [ack, t, h, a, 0, 0], returns: true}
+      - {call: [join, t, g, a], returns: [0]}
+      - {call: [poll, t, g, a, 1], returns: [{topic: t, partition: 0, offset: 0, payload: x}]}

@@ -50,7 +50,7 @@ cases:
       - {call: [publish, t, 0, v], returns: 1}
 
   - id: handle-of-a-member-that-left
-    spec: [EB-10]
+    spec: [EB-06, EB-10]
     why: after leave, the handle must not use the old membership
     new: [4]
     steps:

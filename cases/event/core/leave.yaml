@@ -253,7 +253,7 @@ cases:
       - {call: [leave, t, g, m], returns: true}
 
   - id: leave-cancels-a-delivery-that-moves-between-others
-    spec: [EB-08, EB-10]
+    spec: [EB-10, EB-08]
     why: a leave also moves partitions between the members that stay
     new: [1]
     steps:

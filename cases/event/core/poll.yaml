@@ -310,3 +310,30 @@ cases:
       - {call: [retry, u, g, m, 0, 0], returns: true}
       - {call: [ack, t, g, m, 0, 0], returns: true}
       - {call: [poll, u, g, m, 1], returns: [{topic: u, partition: 0, offset: 0, payload: b}]}
+
+  - id: poll-after-an-empty-poll-sees-a-new-partition
+    spec: [EB-12, EB-10]
+    why: an empty poll says nothing about the partitions that its member gets later
+    new: [1]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join, t, g, b], returns: [0]}
+      - {call: [join, t, g, a], returns: [0]}
+      - {call: [publish, t, 0, x], returns: 0}
+      - {call: [poll, t, g, b, 1], returns: []}
+      - {call: [leave, t, g, a], returns: true}
+      - {call: [poll, t, g, b, 1], returns: [{topic: t, partition: 0, offset: 0, payload: x}]}
+
+  - id: poll-of-each-waiting-group-sees-a-new-record
+    spec: [EB-12]
+    why: several groups at the end of a partition all get its next record
+    new: [1]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join, t, g, m], returns: [0]}
+      - {call: [join, t, h, m], returns: [0]}
+      - {call: [poll, t, g, m, 1], returns: []}
+      - {call: [poll, t, h, m, 1], returns: []}
+      - {call: [publish, t, 0, x], returns: 0}
+      - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: x}]}
+      - {call: [poll, t, h, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: x}]}

@@ -222,3 +222,15 @@ cases:
       - {call: [create, t, 1], returns: true}
       - {call: [publish, t, 0, a], returns: 0}
       - {call: [publish, t, 0, null], raises: invalid_argument}
+
+  - id: payload-is-unchanged-after-a-retry
+    spec: [EB-21]
+    why: a record that comes again has the whole payload
+    new: [1]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join, t, g, m], returns: [0]}
+      - {call: [publish, t, 0, "a\0b"], returns: 0}
+      - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: "a\0b"}]}
+      - {call: [retry, t, g, m, 0, 0], returns: true}
+      - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: "a\0b"}]}

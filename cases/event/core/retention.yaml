@@ -346,3 +346,20 @@ cases:
       - {call: [ack, t, g, m, 0, 12], returns: true}
       - {call: [poll, t, g, m, 1], returns: []}
       - {call: [publish, t, 0, e], returns: 13}
+
+  - id: retention-waits-for-a-group-that-comes-after-a-removal
+    spec: [EB-14]
+    why: a new group holds back records, also if one group alone has decided so far
+    new: [1]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join, t, g, m], returns: [0]}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: a}]}
+      - {call: [ack, t, g, m, 0, 0], returns: true}
+      - {call: [join, t, h, m], returns: [0]}
+      - {call: [publish, t, 0, b], returns: 1}
+      - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 1, payload: b}]}
+      - {call: [ack, t, g, m, 0, 1], returns: true}
+      - {call: [publish, t, 0, c], returns: -1}
+      - {call: [poll, t, h, m, 1], returns: [{topic: t, partition: 0, offset: 1, payload: b}]}

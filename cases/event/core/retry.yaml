@@ -195,3 +195,17 @@ cases:
         each:
           - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: a}]}
           - {call: [retry, t, g, m, 0, 0], returns: true}
+
+  - id: retry-in-one-group-keeps-the-delivery-of-another
+    spec: [EB-13]
+    why: each group has its own delivery of a record
+    new: [1]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [join, t, g, m], returns: [0]}
+      - {call: [join, t, h, m], returns: [0]}
+      - {call: [publish, t, 0, x], returns: 0}
+      - {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: x}]}
+      - {call: [poll, t, h, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: x}]}
+      - {call: [retry, t, g, m, 0, 0], returns: true}
+      - {call: [ack, t, h, m, 0, 0], returns: true}

@@ -110,3 +110,13 @@ cases:
       - {call: [ack, t, g, m, 1, 4], returns: true}
       - {call: [retry, t, g, m, 0, 0], returns: true}
       - {call: [poll, t, g, m, 64], returns: [{topic: t, partition: 0, offset: 0, payload: kept}]}
+
+  - id: topic-unknown-stays-unknown-after-another-topic
+    spec: [EB-03]
+    why: an unknown topic is refused each time, whichever topic was used last
+    new: [2]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [publish, u, 0, b], raises: invalid_argument}
+      - {call: [publish, u, 0, b], raises: invalid_argument}
