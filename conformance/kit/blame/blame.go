@@ -77,32 +77,22 @@ func partsOf(outcomes []runner.Outcome) (parts [][]runner.Outcome) {
 	return parts
 }
 
-// A failure has the suspects that could explain it.
-type failure struct {
-	runner.Outcome
-	suspects map[suspect]bool
-}
-
 // explain gives the best suspect its failures, and goes on with the others.
 func explain(outcomes []runner.Outcome) (groups []Group) {
-	var rest []failure
-	cleared := map[suspect]int{} // the number of cases in which it has done no harm
+	var all, rest []trace
 	for _, o := range outcomes {
-		suspects, harmless := suspectsOf(o)
-		for s := range harmless {
-			cleared[s]++
-		}
+		all = append(all, traceOf(o))
 		if o.Red() {
-			rest = append(rest, failure{o, suspects})
+			rest = append(rest, all[len(all)-1])
 		}
 	}
 	for len(rest) > 0 {
-		s := best(rest, cleared)
+		s := best(rest, all)
 		g := Group{Clause: s.clause}
-		rest = slices.DeleteFunc(rest, func(f failure) bool {
-			belongs := f.suspects[s] || slices.Contains(f.Case.Spec, s.clause)
+		rest = slices.DeleteFunc(rest, func(t trace) bool {
+			belongs := t.suspects[s] || slices.Contains(t.Case.Spec, s.clause)
 			if belongs {
-				g.Failures = append(g.Failures, f.Outcome)
+				g.Failures = append(g.Failures, t.Outcome)
 			}
 			return belongs
 		})
@@ -112,27 +102,33 @@ func explain(outcomes []runner.Outcome) (groups []Group) {
 }
 
 // trust has a factor for each relation. If all cases fail at their first call, the constructor explains that as well as
-// this call, so an earlier call counts less. The factors are not critical; TestTheFirstClauseIsTheBrokenOne measures them.
-var trust = map[relation]float64{shown: 1.3, now: 1, earlier: 0.7, named: 1}
+// this call, so an earlier call counts less. TestTheFirstClauseIsTheBrokenOne measures the effect of these numbers.
+var trust = map[relation]float64{shown: 1.3, now: 1, earlier: 0.85, named: 1}
 
-// best returns the suspect that explains the failures best.
-func best(failures []failure, cleared map[suspect]int) suspect {
+// best returns the suspect that explains the most failures, and that the fewest cases clear.
+func best(failures, all []trace) suspect {
 	explained := map[suspect]float64{}
-	for _, f := range failures {
-		for s := range f.suspects {
+	for _, t := range failures {
+		for s := range t.suspects {
 			explained[s]++
 		}
 	}
 	n := float64(len(failures))
-	score := func(s suspect) float64 {
-		recall := explained[s] / n
-		precision := explained[s] / (explained[s] + float64(cleared[s]) + 0.5) // the half keeps a single failure from being proof
-		// A few failures share a rare situation by chance. But then the cases were written for this fault, and name its clause.
+	scores := map[suspect]float64{}
+	for s, k := range explained {
+		cleared := 0.5 // keeps a single failure from being proof
+		for _, t := range all {
+			if t.clears(s) {
+				cleared++
+			}
+		}
+		// A few failures may share a rare situation by chance. But such cases were written for the fault, and name its clause.
 		support := 0.1 + (explained[namedAs(s.clause, anyClause)]+explained[namedAs(s.clause, firstClause)])/n
-		return trust[s.when] * recall * recall * precision * math.Pow(support, 1/math.Sqrt(n))
+		recall, precision := k/n, k/(k+cleared)
+		scores[s] = trust[s.when] * recall * recall * precision * math.Pow(support, 1/math.Sqrt(n))
 	}
-	all := slices.SortedFunc(maps.Keys(explained), suspect.compare) // in a tie, the first wins
-	return slices.MaxFunc(all, func(a, b suspect) int { return cmp.Compare(score(a), score(b)) })
+	suspects := slices.SortedFunc(maps.Keys(scores), suspect.compare) // in a tie, the first wins
+	return slices.MaxFunc(suspects, func(a, b suspect) int { return cmp.Compare(scores[a], scores[b]) })
 }
 
 // difficulty estimates how hard a failure is to read as an example of the clause. Generated cases are long and alike, and

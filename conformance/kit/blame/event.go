@@ -43,12 +43,13 @@ func (c *call) inEvent(e *model.Event, before past) {
 		c.is(op == "leave" && slices.ContainsFunc(cursorsOf(group), inFlight), "EB-09", "a stranger leaves beside a delivery")
 	case op == "leave":
 		c.is(true, "EB-06", "a member leaves")
+		c.is(len(group.Members) > 2, "EB-08", "several members stay")
 		c.is(len(group.Members) == 1, "EB-11", "the last member leaves")
 		c.inRebalance(group, slices.DeleteFunc(slices.Clone(group.Members), func(m string) bool { return m == c.text("member") }))
 	case op == "poll":
 		c.inPoll(topic, group)
 	default:
-		c.inSettling(group)
+		c.inSettling(topic, group)
 	}
 }
 
@@ -110,6 +111,7 @@ func (c *call) inJoin(topic *model.EventTopic, group *model.EventGroup, isMember
 		c.is(slices.ContainsFunc(topic.Partitions, hasRecords), "EB-11", "retained records")
 	default:
 		c.is(true, "EB-08", "several members")
+		c.is(len(c.text("member")) > 60, "EB-08", "a long name")
 		c.is(c.text("member") < slices.Max(group.Members), "EB-08", "out of order")
 		c.inRebalance(group, append(slices.Clone(group.Members), c.text("member")))
 	}
@@ -144,7 +146,7 @@ func (c *call) inPoll(topic *model.EventTopic, group *model.EventGroup) {
 		"EB-12", "beside a delivery")
 }
 
-func (c *call) inSettling(group *model.EventGroup) {
+func (c *call) inSettling(topic *model.EventTopic, group *model.EventGroup) {
 	c.is(true, "EB-13", "")
 	c.is(c.Returns == true, "EB-13", "true")
 	c.is(c.Returns == false, "EB-13", "false")
@@ -152,6 +154,13 @@ func (c *call) inSettling(group *model.EventGroup) {
 		cursor := group.Cursors[p]
 		c.is(cursor.Owner != c.text("member"), "EB-13", "another owner")
 		c.is(!inFlight(cursor), "EB-13", "no delivery")
+		c.is(slices.ContainsFunc(slices.Delete(slices.Clone(group.Cursors), int(p), int(p)+1), inFlight), "EB-13", "beside a delivery")
+		isLast := c.Call.Op == "ack" && c.Returns == true
+		for _, other := range topic.Groups {
+			isLast = isLast && (other == group || other.Cursors[p].Committed > cursor.Committed)
+		}
+		c.is(isLast, "EB-14", "the last ack")
+		c.is(isLast && len(topic.Partitions[p].Retained) > 1, "EB-14", "other records stay")
 		c.is(inFlight(cursor) && cursor.InFlight != c.number("offset"), "EB-13", "another offset")
 	}
 }

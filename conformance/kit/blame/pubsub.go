@@ -44,7 +44,7 @@ func (c *call) inPubSub(p *model.PubSub, before past) {
 }
 
 // inHandler has the clause for each call that a handler may make.
-var inHandler = map[any]string{"create_topic": "PS-03", "publish": "PS-05", "subscribe": "PS-05", "unsubscribe": "PS-08"}
+var inHandler = map[any]string{"create_topic": "PS-03", "publish": "PS-05", "subscribe": "PS-02", "unsubscribe": "PS-08"}
 
 // withRules adds the situations of a new handler. A case gives it only rules that will apply.
 func (c *call) withRules() {
