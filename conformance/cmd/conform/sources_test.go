@@ -138,8 +138,9 @@ func TestLint_CaseThatWaits(t *testing.T) {
 	code, _, stderr := conform(t, "lint", folderWith(t, eventHead+`  - {id: a, spec: [EX-12], why: b, new: [1], steps: [
     {call: [create, t, 1], returns: true}, {call: [join, t, g, m], returns: [0]},
     {call: [send, t, a, {time: 5, delay: 10}], returns: {partition: 0, offset: -2}},
-    {call: [next, t, g, m, [], 1, 5000], returns: {settled: [], records: [
-      {topic: t, partition: 0, offset: 0, payload: a, attempt: 1, delivery: 1, attributes: {time: 5, key: "", headers: []}}]}}]}`))
+    {call: [create, u, 1], returns: true}, {call: [join, u, g, m], returns: [0]},
+    {call: [next, u, g, m, [], 1, 100], returns: {settled: [], records: []}},
+    {call: [poll, t, g, m, 1], returns: [{topic: t, partition: 0, offset: 0, payload: a}]}]}`))
 	assert.Zero(t, code, stderr)
 }
 

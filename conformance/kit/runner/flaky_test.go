@@ -8,9 +8,11 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/adapter"
+	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/eventbroker/eventbroker/conformance/kit/runner"
 	"github.com/eventbroker/eventbroker/conformance/kit/surface"
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 // findFlaky runs a case that expects true. The broker gives the answer for each run, which counts from 1, and may be an
@@ -71,4 +73,27 @@ func TestFindFlaky(t *testing.T) {
 
 	found, _ := findFlaky(t, nil, once(true, 5, errors.New("garbage")))
 	assert.EqualError(t, found.Broken, "garbage")
+}
+
+// A flaky line would hide each later race of the case.
+func TestFindFlaky_FailureBeforeTheThreadsIsSteady(t *testing.T) {
+	s := surfaceOf(recorder(1, false, true, false))
+	first, _ := run(t, s, []corpus.Case{concurrent()})
+	assert.Equal(t, []runner.Verdict{runner.Fail}, verdicts(runner.FindFlaky(t.Context(), s, first)))
+}
+
+func TestFindFlaky_RareLossGetsALineOfItsOwn(t *testing.T) {
+	runs := 0
+	s := surfaceOf(&fake{hello: hello, do: func(adapter.Request) (adapter.Response, error) {
+		records := []any{map[string]any{"payload": "a"}}
+		if runs++; runs == 3 {
+			records = []any{}
+		}
+		return adapter.Response{Results: [][]adapter.Result{{{Value: records}}}}, nil
+	}})
+	cases := []corpus.Case{caseOf("a", []any{map[string]any{"payload": "a"}})}
+	first, _ := run(t, s, cases)
+	text, err := runner.RewriteKnown("* "+s.Name+" flaky r", []runner.Report{runner.FindFlaky(t.Context(), s, first)}, cases)
+	require.NoError(t, err)
+	assert.Regexp(t, `(?m)^a +\w+ +flaky +r$`, text)
 }

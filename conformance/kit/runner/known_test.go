@@ -133,3 +133,24 @@ func TestExit_KnownFailures(t *testing.T) {
 	assert.Equal(t, runner.ExitFailed, exit("good go fail r", "bad", "good"), "a failure comes before a stale entry")
 	assert.Equal(t, runner.ExitStale, exit("good go fail r", "good", "late"), "a stale entry comes before what was not judged")
 }
+
+func TestCompare_FailuresWithThreads(t *testing.T) {
+	stall := outcomeOf("bad", runner.Fail)
+	stall.Case.Steps = []corpus.Step{{Call: corpus.Call{Op: "reached"}}}
+	stall.Wrong = []runner.Divergence{{Handled: []runner.Handled{{}}}}
+	race := outcomeOf("bad", runner.Fail)
+	for _, tc := range []struct {
+		line    string
+		outcome runner.Outcome
+		red     bool
+	}{
+		{"b* go flaky r", stall, true},
+		{"bad go flaky r", stall, false},
+		{"bad go fail:1=abcd a step before the threads", race, true},
+		{"bad go fail r", race, false},
+	} {
+		reports := []runner.Report{{Surface: "go", Outcomes: []runner.Outcome{tc.outcome}}}
+		runner.Compare(parseKnown(t, tc.line), reports, allCases(), allSurfaces)
+		assert.Equal(t, tc.red, reports[0].Outcomes[0].Red(), tc.line)
+	}
+}
