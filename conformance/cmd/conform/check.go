@@ -14,7 +14,6 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/eventbroker/eventbroker/conformance/kit/history"
 	"github.com/eventbroker/eventbroker/conformance/kit/profile"
-	"github.com/eventbroker/eventbroker/conformance/kit/report"
 	"github.com/eventbroker/eventbroker/conformance/kit/runner"
 	"github.com/spf13/cobra"
 )
@@ -114,7 +113,7 @@ func checkCommand() *cobra.Command {
 }
 
 func (f *checkFlags) run(ctx context.Context, stdout io.Writer, patterns []string) error {
-	chosen, err := f.plan(patterns)
+	cases, err := f.plan(patterns)
 	if err != nil {
 		return err
 	}
@@ -129,7 +128,7 @@ func (f *checkFlags) run(ctx context.Context, stdout io.Writer, patterns []strin
 		}
 		surfaces := []runner.Surface{t.needing(f.systems, &f.targets)}
 		o := runner.Options{Script: f.script, OverlapTime: overlapTime}
-		reports = append(reports, runner.Run(ctx, surfaces, chosen.cases, o)...)
+		reports = append(reports, runner.Run(ctx, surfaces, cases, o)...)
 		if ctx.Err() != nil {
 			reports = failures(reports)
 			break
@@ -138,9 +137,6 @@ func (f *checkFlags) run(ctx context.Context, stdout io.Writer, patterns []strin
 	said, err := f.report(reports)
 	run := f.runOf(f.again, reports...)
 	if ctx.Err() == nil {
-		run.Unused = chosen.unused(reports)
-		run.SetExit()
-		said += report.NotRun(run.Unused)
 		err = errors.Join(err, f.files.writeRun(run))
 	}
 	_, failed := io.WriteString(stdout, said)
@@ -155,9 +151,9 @@ const generated = "generated"
 
 // plan returns the concurrent cases that match a pattern. Without patterns, it returns one
 // generated case for each system, whose calls are random.
-func (f *checkFlags) plan(patterns []string) (selection, error) {
+func (f *checkFlags) plan(patterns []string) ([]corpus.Case, error) {
 	if err := f.validate(); err != nil {
-		return selection{}, err
+		return nil, err
 	}
 	if len(patterns) > 0 {
 		return f.concurrent(patterns)
@@ -168,7 +164,7 @@ func (f *checkFlags) plan(patterns []string) (selection, error) {
 	for _, system := range systems {
 		cases = append(cases, historyCase(generated, system, f.histories))
 	}
-	return selection{cases: cases}, err
+	return cases, err
 }
 
 // historyCase returns a concurrent case whose calls are not in the corpus.
@@ -200,15 +196,15 @@ func (f *checkFlags) wants(system string) bool {
 	return len(f.systems) == 0 || slices.Contains(f.systems, system)
 }
 
-func (f *checkFlags) concurrent(patterns []string) (selection, error) {
+func (f *checkFlags) concurrent(patterns []string) ([]corpus.Case, error) {
 	chosen, err := f.cases.choose(patterns, f.targets.profiles, func(c corpus.Case) bool { return c.Check != "" && f.wants(c.System) })
 	if err != nil {
-		return chosen, fmt.Errorf("concurrent cases: %w", err)
+		return nil, fmt.Errorf("concurrent cases: %w", err)
 	}
 	if f.rounds {
 		chosen.setRounds(f.histories)
 	}
-	return chosen, nil
+	return chosen.cases, nil
 }
 
 // script returns the script of a round.

@@ -34,7 +34,7 @@ Exit codes. If several apply, the first in the order 2, 4, 1, 3 wins:
      or a profile is worse, because a case no longer applies to the broker
   2  wrong usage, a file that is not a report, or no surface in common
   3  a result is gone, a case has no result, or no case ran on a surface, or
-     none of a pattern or of a value of --cases
+     none of a value of --cases
   4  an adapter of the new run is broken`
 
 func diffCommand() *cobra.Command {

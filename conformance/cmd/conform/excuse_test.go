@@ -83,7 +83,7 @@ func TestExcuse_WithoutSteps(t *testing.T) {
 }
 
 func TestExcuse_FlakyCaseThatVariesBetweenProcesses(t *testing.T) {
-	inFolderWith(t, map[string]string{"a.yaml": deliveryCase, "known": "one mine flaky r"})
+	inFolderWith(t, map[string]string{"a.yaml": deliveryCase, "known": "one mine flaky:loss r"})
 	code, out := runWithFaults(t, "--known-failing=known", nullCreate, `s/"payload":"a"/"payload":"'$$'"/`)
 	assert.Equal(t, runner.ExitOK, code, out)
 
@@ -93,7 +93,7 @@ func TestExcuse_FlakyCaseThatVariesBetweenProcesses(t *testing.T) {
 		code int
 	}{{"--known-failing", runner.ExitFailed}, {"--write-known-failing", runner.ExitFailed}, {"--known-failing", runner.ExitOK}} {
 		code, out = runWithFaults(t, tc.flag+"=known", `s/"payload":"a"/"payload":"'$$'"/`)
-		assert.Equal(t, tc.code, code, "a lost record needs a line of its own: %s", out)
+		assert.Equal(t, tc.code, code, "a lost record needs flaky:loss: %s", out)
 	}
 }
 

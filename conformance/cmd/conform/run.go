@@ -30,9 +30,9 @@ Surfaces such as python-file and python-cluster run only if --surface names
 them. With --adapter alone, the cases run only on that adapter.
 
 A PATTERN is the id of a case, or SYSTEM/ID, with * and ? as in a shell, or a
-clause such as EB-05. Without a pattern, all cases run. Each pattern, or else
-each value of --cases, must have a case that applies. Your own cases first run
-on the reference model, as in 'conform lint'.
+clause such as EB-05. Without a pattern, all cases run. Each value of
+--cases must then have a case that applies. Your own cases first run on the
+reference model, as in 'conform lint'.
 
 Each case belongs to one profile. --profile core runs only what the
 specifications demand, without this project's extensions. Each profile gets a
@@ -99,8 +99,8 @@ that matches no case only gets a warning.
 After fail, conform writes the wrong steps with checksums of their results. Any
 other wrong step or result is a new failure. A plain fail excuses only the steps
 with the same operation as the first wrong step, and no lost record. So does
-flaky, if a case without threads fails in the same way in %d runs. A pattern
-with flaky never excuses a lost record.
+flaky, if a case without threads fails in the same way in %d runs. Only
+flaky:loss accepts a flaky case that loses a record.
 
 --write-known-failing writes or updates such a list. The exit code and the
 reports still follow the old list. The run waits for each case that hangs. To
@@ -119,7 +119,7 @@ Exit codes. If several apply, the first in the order 2, 4, 1, 5, 3 wins:
   1  a case failed, crashed or timed out
   2  wrong usage, an invalid corpus, or a pattern that matches no case
   3  nothing failed, but a case has no result, or none ran on a surface, or none
-     of a pattern or of a value of --cases
+     of a value of --cases
   4  an adapter could not be started, broke the protocol, or lacks something
      that --require names
   5  a known failure does not fail as listed any more`

@@ -141,7 +141,7 @@ func TestRun_RequiredFeatureWhoseCasesCannotRun(t *testing.T) {
 	assert.Contains(t, out, "null_strings is required, but none of its cases can run: for example, skipped also needs redeliver\n")
 	code, out = run(head+skipped, "plain")
 	assert.Equal(t, runner.ExitOK, code, out)
-	code, out = run(head+skipped+runnable, "[ps]*")
+	code, out = run(head+skipped+runnable, "plain", "skipped")
 	assert.Equal(t, runner.ExitOK, code, out)
 	code, out = run(head+skipped+runnable, "--profile=core,subscriptions")
 	assert.Equal(t, runner.ExitBroken, code, out)

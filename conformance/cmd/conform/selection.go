@@ -9,7 +9,7 @@ import (
 	"github.com/eventbroker/eventbroker/conformance/kit/runner"
 )
 
-// An input is a source or a pattern that the user has named, with its cases.
+// An input is a source or a pattern, with its cases.
 type input struct {
 	name  string
 	cases []corpus.Case
@@ -19,7 +19,7 @@ type input struct {
 type selection struct {
 	all     []corpus.Case // of all sources
 	cases   []corpus.Case // those that are to run
-	inputs  []input       // each must get a result
+	inputs  []input       // the sources, each of which must have a case that applies; nil if patterns select the cases
 	leftOut int           // the user's own cases that are outside the profiles
 }
 
@@ -43,11 +43,12 @@ func (s sources) choose(patterns []string, profiles profile.Selection, test func
 	if len(patterns) > 0 {
 		chosen.inputs = nil
 	}
+	named := chosen.inputs
 	for _, pattern := range patterns {
 		found, _ := corpus.Select(matching, []string{pattern}) // each has matched above
-		chosen.inputs = append(chosen.inputs, input{pattern, found})
+		named = append(named, input{pattern, found})
 	}
-	for _, in := range chosen.inputs {
+	for _, in := range named {
 		if _, err := inProfiles(in.cases, profiles); err != nil {
 			return chosen, fmt.Errorf("%s: %w", in.name, err)
 		}

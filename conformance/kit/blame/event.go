@@ -127,6 +127,7 @@ func (c *call) inRebalance(group *model.EventGroup, members []string) {
 		c.is(inFlight(cursor), "EB-10", "a delivery")
 		c.is(inFlight(cursor) && moves, "EB-10", "a delivery ends")
 		c.is(inFlight(cursor) && !moves, "EB-10", "a delivery goes on")
+		c.is(inFlight(cursor) && moves && c.Call.Op == "leave" && cursor.Owner != c.text("member"), "EB-10", "another member's delivery ends")
 		c.is(inFlight(cursor) && owner == "", "EB-10", "a delivery loses the last member")
 		c.is(hasMoved(cursor) && moves && owner != "", "EB-10", "progress moves")
 	}

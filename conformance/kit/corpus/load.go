@@ -105,24 +105,27 @@ func loadEntry(fsys fs.FS, name string, entry fs.DirEntry) ([]Case, error) {
 // isOtherJSON reports whether a file is an emptied report, a report, a saved history, or an object without any key of a
 // case file, such as a schema. All else must be read, so that a mistake in a case file shows.
 func isOtherJSON(data []byte) bool {
-	var keys struct{ System, Cases, Steps, Threads, Format, Calls json.RawMessage } // in any letter case
+	var keys struct{ System, Cases, Format, Title, Calls json.RawMessage } // in any letter case
 	if json.Unmarshal(data, &keys) != nil {
 		return len(data) == 0
 	}
 	if keys.System != nil {
 		return keys.Calls != nil && keys.Cases == nil
 	}
-	return keys.Format != nil || (keys.Cases == nil && keys.Steps == nil && keys.Threads == nil)
+	return (keys.Format != nil && keys.Title != nil) || (keys.Cases == nil && !caseKey.Match(data))
 }
 
-// looksLikeCases also accepts orders.yaml.txt.
+// looksLikeCases also accepts orders.yaml.txt and orders.yam.
 func looksLikeCases(name string) bool {
 	base := strings.ToLower(path.Base(name))
-	return strings.Contains(base, ".yaml") || strings.Contains(base, ".yml") || strings.Contains(base, ".json")
+	return strings.Contains(base, ".yam") || strings.Contains(base, ".ymal") || strings.Contains(base, ".yml") || strings.Contains(base, ".json")
 }
 
 var (
 	caseFile = regexp.MustCompile(`(?i)\.(ya?ml|json)$`)
+
+	// caseKey matches the keys of a case, at any depth.
+	caseKey = regexp.MustCompile(`"(steps|threads|new_raises)"\s*:\s*[\["]`)
 
 	// backup matches the end of what editors, merge tools and downloads leave beside a file.
 	backup = regexp.MustCompile(`(?i)\.(ya?ml|json)(~|#|\.~\d+~|\.\d+\.tmp|\.(bak|backup|old|orig|rej|save|sw[a-p]|te?mp)(\.?\d+)?|___jb_\w+|:Zone\.Identifier)$`)

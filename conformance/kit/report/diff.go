@@ -219,7 +219,7 @@ func (d *Document) WriteChanges(w io.Writer) error {
 	for _, p := range d.Diff.Worse {
 		fmt.Fprintf(&b, "WORSE  profile %s\n", textfile.Printable(p.String()))
 	}
-	b.WriteString(NotRun(d.Unused))
+	b.WriteString(notRun(d.Unused))
 	if b.Len() > 0 {
 		b.WriteByte('\n')
 	}

@@ -30,7 +30,7 @@ type Document struct {
 	Seed     *uint64   `json:"seed,omitempty" jsonschema:"The seed of a random order of the cases."`
 	Stale    []string  `json:"stale,omitzero" jsonschema:"Wrong entries in the list of known failures."`
 	Retired  []string  `json:"retired,omitempty" jsonschema:"Entries in the list of known failures that have no case. They do not fail the run."`
-	Unused   []string  `json:"not_run,omitempty" jsonschema:"The patterns and values of --cases of which no case applies."`
+	Unused   []string  `json:"not_run,omitempty" jsonschema:"The values of --cases of which no case applies."`
 	Diff     *Diff     `json:"diff,omitempty" jsonschema:"What changed since an older report. Only from conform diff."`
 	Clue     string    `json:"clue,omitempty" jsonschema:"What most failing cases have in common, except known failures."`
 	Groups   []Group   `json:"groups,omitempty" jsonschema:"The cases that failed, except known failures. The group that explains the most comes first."`

@@ -63,7 +63,7 @@ func exceeds(o runner.Outcome) string {
 	case worse != nil && worse.Last > worse.Step:
 		why += fmt.Sprintf(" in steps %d through %d, which may also mean that one of them is mended", worse.Step, worse.Last)
 	case k.Verdict == runner.Flaky:
-		why = "says flaky, but the case always fails in this way, or a pattern would hide a lost record"
+		why = "says flaky, but the case always fails in this way, or loses a record without flaky:loss"
 	case k.Steps == "":
 		why = "names no steps, so it excuses only the first operation that is wrong, and no lost record"
 	}

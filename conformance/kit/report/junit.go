@@ -60,7 +60,7 @@ func JUnit(w io.Writer, run Run) error {
 	}
 	for _, name := range run.Unused {
 		s := junitSuite{Name: "not-run"}
-		s.add(junitCase{Class: s.Name, Name: name, Error: &junitFault{Message: strings.TrimSpace(NotRun([]string{name}))}})
+		s.add(junitCase{Class: s.Name, Name: name, Error: &junitFault{Message: strings.TrimSpace(notRun([]string{name}))}})
 		suites.Suites = append(suites.Suites, s)
 	}
 	if _, err := io.WriteString(w, xml.Header); err != nil {

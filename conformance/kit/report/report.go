@@ -21,7 +21,7 @@ type Run struct {
 	Contract []corpus.Clause // may be nil
 	Stale    []runner.Stale
 	Orphans  []runner.Stale // known failures that have no case
-	Unused   []string       // sources and patterns that the user has named, and of which no case applies
+	Unused   []string       // the values of --cases of which no case applies
 	Exit     int
 	Seed     *uint64 // of the shuffle; nil if the cases ran in order
 
@@ -46,8 +46,8 @@ func (run *Run) SetExit() {
 	}
 }
 
-// NotRun returns a line for each name in [Run.Unused].
-func NotRun(unused []string) (lines string) {
+// notRun returns a line for each name in [Run.Unused].
+func notRun(unused []string) (lines string) {
 	for _, name := range unused {
 		lines += fmt.Sprintf("NOT RUN  %s: each of its cases needs a system or a feature that is missing\n", textfile.Printable(name))
 	}
@@ -79,7 +79,7 @@ func Text(w io.Writer, run Run, verbose bool) error {
 	for _, s := range run.Orphans {
 		fmt.Fprintf(&b, "WARNING  list of known failures, %s\n", s)
 	}
-	b.WriteString(NotRun(run.Unused))
+	b.WriteString(notRun(run.Unused))
 	endParagraph(&b)
 	failed := func(r runner.Report) bool { return r.Count(runner.Outcome.Red) > 0 }
 	if run.Show != "" && slices.ContainsFunc(run.Reports, failed) {

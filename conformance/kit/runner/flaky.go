@@ -38,7 +38,8 @@ func FindFlaky(ctx context.Context, s Surface, r Report) Report {
 		if o.Verdict == Timeout || o.failedWithThreads() {
 			r.Outcomes[i].Verdict = Flaky
 		}
-		trials = append(trials, &trial{Outcome: &r.Outcomes[i], runs: 1, spent: o.Took})
+		_, r.Outcomes[i].hasLost = o.firstLoss()
+		trials = append(trials, &trial{Outcome: &r.Outcomes[i], runs: 1, spent: o.Took, hasHung: o.Verdict == Timeout})
 	}
 	deadline := time.Now().Add(timeForTrials)
 	for r.Broken == nil {
@@ -102,8 +103,9 @@ func FindSteady(ctx context.Context, s Surface, r *Report, list []Known) {
 type trial struct {
 	*Outcome // of the first run
 
-	runs  int
-	spent time.Duration
+	runs    int
+	spent   time.Duration
+	hasHung bool
 }
 
 func (t *trial) add(again Outcome) {
@@ -111,13 +113,15 @@ func (t *trial) add(again Outcome) {
 	t.spent += again.Took
 	if t.differs(again) {
 		t.Verdict = Flaky
-		if again.firstLoss() != nil { // a pattern would not excuse this run
-			t.Wrong = again.Wrong
-		}
 	}
+	_, isLost := again.firstLoss()
+	t.hasLost, t.hasHung = t.hasLost || isLost, t.hasHung || again.Verdict == Timeout
 }
 
 func (t *trial) isOver() bool {
+	if t.Verdict == Flaky { // its line must say whether it may lose a record
+		return t.hasLost || t.hasHung || t.runs >= mostRuns
+	}
 	if t.Verdict == Crash { // each run needs a new adapter
 		return t.runs >= leastRuns
 	}
@@ -125,7 +129,7 @@ func (t *trial) isOver() bool {
 }
 
 // nextBatch returns each trial as often as it is to run. The trials get equal shares of the time that is left. A batch
-// at most doubles the runs, so that a flaky case drops out early.
+// at most doubles the runs, so that a case that hangs drops out early.
 func nextBatch(trials []*trial, left time.Duration) (batch []*trial) {
 	for n := range mostRuns {
 		for _, t := range trials {

@@ -57,10 +57,10 @@ func TestFindFlaky(t *testing.T) {
 		"it always fails":         {nil, always(false), runner.Fail, 1000},
 		"it always crashes":       {nil, always(&adapter.Crash{}), runner.Crash, 4},
 		"it fails rarely":         {threads, once(true, 900, false), runner.Flaky, 1000},
-		"it passes rarely":        {nil, once(false, 7, true), runner.Flaky, 8},
+		"it passes rarely":        {nil, once(false, 7, true), runner.Flaky, 1000},
 		"it hangs at first":       {nil, once(true, 1, &adapter.Timeout{}), runner.Flaky, 1},
-		"its wrong result varies": {nil, once(false, 2, "other"), runner.Flaky, 2},
-		"it fails with threads":   {threads, always(false), runner.Flaky, 1},
+		"its wrong result varies": {nil, once(false, 2, "other"), runner.Flaky, 1000},
+		"it fails with threads":   {threads, always(false), runner.Flaky, 1000},
 		"it is slow":              {nil, taking(time.Second), runner.Pass, 61},
 		"it is very slow":         {nil, taking(time.Hour), runner.Pass, 3},
 	} {
@@ -86,7 +86,10 @@ func TestFindFlaky_RareLossGetsALineOfItsOwn(t *testing.T) {
 	runs := 0
 	s := surfaceOf(&fake{hello: hello, do: func(adapter.Request) (adapter.Response, error) {
 		records := []any{map[string]any{"payload": "a"}}
-		if runs++; runs == 3 {
+		switch runs++; runs {
+		case 2:
+			records = append(records, records[0])
+		case 50:
 			records = []any{}
 		}
 		return adapter.Response{Results: [][]adapter.Result{{{Value: records}}}}, nil
@@ -95,5 +98,5 @@ func TestFindFlaky_RareLossGetsALineOfItsOwn(t *testing.T) {
 	first, _ := run(t, s, cases)
 	text, err := runner.RewriteKnown("* "+s.Name+" flaky r", []runner.Report{runner.FindFlaky(t.Context(), s, first)}, cases)
 	require.NoError(t, err)
-	assert.Regexp(t, `(?m)^a +\w+ +flaky +r$`, text)
+	assert.Regexp(t, `(?m)^a +\w+ +flaky:loss +r$`, text)
 }

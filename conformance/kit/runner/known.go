@@ -20,10 +20,14 @@ type Known struct {
 	Surface string
 	Verdict Verdict // fail, crash, timeout or flaky
 	Steps   Symptom // of the verdict fail; "" in a line that a user or an earlier release has written
+	MayLose bool    // the verdict is flaky:loss
 	Reason  string
 	File    string // "" if there is only one list
 	Line    int
 }
+
+// flakyLoss is the verdict of a flaky case that may lose a record.
+const flakyLoss = "flaky:loss"
 
 // Place returns the line of the entry, and its file if there are several.
 func (k *Known) Place() string {
@@ -32,6 +36,9 @@ func (k *Known) Place() string {
 
 // verdictWithSteps returns the third column.
 func (k *Known) verdictWithSteps() string {
+	if k.MayLose {
+		return flakyLoss
+	}
 	return strings.TrimSuffix(string(k.Verdict)+":"+string(k.Steps), ":")
 }
 
@@ -51,19 +58,19 @@ func (k *Known) accepts(v Verdict) bool { return k.Verdict == v || (k.Verdict ==
 // exceededBy reports whether the case fails in another way than the entry was written for. It also returns the first
 // wrong result that shows this, or nil if the threads have failed.
 func (k *Known) exceededBy(o Outcome) (*Divergence, bool) {
-	var beyond *Divergence
 	switch {
-	case k.Verdict == Fail && k.Steps != "":
+	case k.Steps != "":
 		if worse := k.Steps.Worsening(o.Symptom()); worse != nil {
 			return &o.Wrong[worse.Index], true
 		}
 		return nil, o.Verdict == Fail && o.Wrong == nil
-	case k.Verdict == Fail, k.Verdict == Flaky && o.steady:
-		beyond = o.BeyondPlain()
-	case k.Verdict == Flaky && k.isPattern():
-		beyond = o.firstLoss()
+	case (k.Verdict == Fail || o.steady) && o.BeyondPlain() != nil:
+		return o.BeyondPlain(), true
+	case k.MayLose || (k.Verdict != Fail && k.Verdict != Flaky):
+		return nil, false
 	}
-	return beyond, beyond != nil
+	wrong, isLost := o.firstLoss()
+	return wrong, isLost || o.hasLost
 }
 
 // excuses reports whether the entry, which may be nil, covers the result.
@@ -127,7 +134,10 @@ func parseEntry(text string) (Known, error) {
 			words[2], text)
 	}
 	entry := Known{Case: words[0], Surface: words[1], Verdict: verdict, Steps: Symptom(steps), Reason: strings.Join(words[3:], " ")}
-	if steps != "" && verdict != Fail {
+	if strings.EqualFold(words[2], flakyLoss) {
+		entry.Steps, entry.MayLose = "", true
+	}
+	if entry.Steps != "" && verdict != Fail {
 		return Known{}, fmt.Errorf("only the verdict fail has steps, not %.40q", words[2])
 	}
 	if err := entry.Steps.Check(); err != nil {

@@ -3,7 +3,9 @@ package runner_test
 import (
 	"testing"
 
+	"github.com/eventbroker/eventbroker/conformance/kit/adapter"
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
+	"github.com/eventbroker/eventbroker/conformance/kit/history"
 	"github.com/eventbroker/eventbroker/conformance/kit/runner"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -134,18 +136,25 @@ func TestExit_KnownFailures(t *testing.T) {
 	assert.Equal(t, runner.ExitStale, exit("good go fail r", "good", "late"), "a stale entry comes before what was not judged")
 }
 
-func TestCompare_FailuresWithThreads(t *testing.T) {
+func TestCompare_LossesAndRaces(t *testing.T) {
 	stall := outcomeOf("bad", runner.Fail)
 	stall.Case.Steps = []corpus.Step{{Call: corpus.Call{Op: "reached"}}}
 	stall.Wrong = []runner.Divergence{{Handled: []runner.Handled{{}}}}
-	race := outcomeOf("bad", runner.Fail)
+	race, overwritten, dropped := outcomeOf("bad", runner.Fail), outcomeOf("bad", runner.Fail), stall
+	overwritten.Illegal = &runner.Illegal{Judgement: history.Judgement{Anomaly: history.Anomaly{Name: history.OffsetReused}}}
+	dropped.Wrong = []runner.Divergence{{Want: adapter.Result{Value: int64(-1)}, Got: adapter.Result{Value: int64(0)}}}
 	for _, tc := range []struct {
 		line    string
 		outcome runner.Outcome
 		red     bool
 	}{
 		{"b* go flaky r", stall, true},
-		{"bad go flaky r", stall, false},
+		{"bad go flaky r", stall, true},
+		{"bad go flaky:loss r", stall, false},
+		{"b* go flaky r", overwritten, true},
+		{"bad go fail r", overwritten, true},
+		{"bad go flaky:loss r", overwritten, false},
+		{"bad go fail r", dropped, true},
 		{"bad go fail:1=abcd a step before the threads", race, true},
 		{"bad go fail r", race, false},
 	} {

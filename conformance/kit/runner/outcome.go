@@ -51,6 +51,7 @@ type Outcome struct {
 	Illegal   *Illegal // the history that failed
 
 	reached profile.Profile // by random calls, or by the wrong part of a result
+	hasLost bool            // a repetition of the flaky case has lost a record
 	steady  bool            // the case is listed as flaky, but always has the same wrong results
 }
 

@@ -3,6 +3,8 @@ package runner
 import (
 	"slices"
 
+	"github.com/eventbroker/eventbroker/conformance/kit/history"
+	"github.com/eventbroker/eventbroker/conformance/kit/model"
 	"github.com/eventbroker/eventbroker/conformance/kit/wire"
 )
 
@@ -18,16 +20,23 @@ func (o Outcome) BeyondPlain() *Divergence {
 	return nil
 }
 
-// firstLoss returns the first wrong result that lacks a record, or nil.
-func (o Outcome) firstLoss() *Divergence {
+// firstLoss reports whether a record is lost. It also returns the first result that shows this, or nil for a history.
+func (o Outcome) firstLoss() (*Divergence, bool) {
 	if i := slices.IndexFunc(o.Wrong, Divergence.losesRecord); i >= 0 {
-		return &o.Wrong[i]
+		return &o.Wrong[i], true
 	}
-	return nil
+	return nil, o.Illegal != nil && slices.Contains(losses, o.Illegal.Judgement.Anomaly.Name)
 }
 
-// losesRecord reports whether an expected payload is missing, or a handler has waited for it in vain.
+// losses are the anomalies in which a record is missing or overwritten.
+var losses = []string{history.Lost, history.OffsetReused, history.WrongDeliveries}
+
+// losesRecord reports whether an expected payload is missing, a handler has waited for it in vain, or publish has
+// returned an offset for a record that it must refuse.
 func (d Divergence) losesRecord() bool {
+	if offset, is := d.Got.Value.(int64); is && offset >= 0 && d.Want.Value == model.Full {
+		return true
+	}
 	missing := map[string]int{}
 	countPayloads(d.Want.Value, missing, 1)
 	countPayloads(d.Got.Value, missing, -1)

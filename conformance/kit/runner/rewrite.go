@@ -60,6 +60,7 @@ func mend(old []Known, r Report, cases []corpus.Case, end int) []Known {
 		for _, o := range r.Outcomes {
 			entry := entryFor(list, o.Case, r.Surface)
 			isFault := o.Verdict.Failed() || o.Verdict == Flaky
+			mayLose := o.Verdict == Flaky && o.hasLost
 			var steps Symptom
 			if o.Verdict == Fail {
 				steps = o.Symptom().Short()
@@ -67,9 +68,9 @@ func mend(old []Known, r Report, cases []corpus.Case, end int) []Known {
 			switch {
 			case !isFault, entry.excuses(o) && (entry.Verdict != Fail || entry.Steps == steps):
 			case entry != nil && !entry.isPattern():
-				entry.Verdict, entry.Steps = o.Verdict, steps
+				entry.Verdict, entry.Steps, entry.MayLose = o.Verdict, steps, mayLose
 			default:
-				added := Known{Case: o.Case.ID, Surface: r.Surface, Verdict: o.Verdict, Steps: steps}
+				added := Known{Case: o.Case.ID, Surface: r.Surface, Verdict: o.Verdict, Steps: steps, MayLose: mayLose}
 				added.Reason, added.Line = reasonFor(o.Case), end
 				if before := entryFor(old, o.Case, r.Surface); before != nil {
 					added.Reason, added.Line = before.Reason, before.Line

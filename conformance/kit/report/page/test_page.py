@@ -181,8 +181,8 @@ def test_every_status_and_the_facts_of_a_run(page: Page, show: Show, tmp_path: P
     ]
     expect(page.locator("header dd")).to_have_text([re.compile(fact) for fact in facts])
     expect(page.locator("header .card")).to_contain_text("Stale entry")
-    expect(page.locator(".overview a").first).to_contain_text("moves away and back")
-    expect(page.locator("section h2 a")).to_have_text(["EB-10", "EB-13"])
+    expect(page.locator(".overview a").first).to_contain_text("the first ack has ended")
+    expect(page.locator(".list > :first-child h2 a")).to_have_text("EB-13")
     expect(page.locator(".matrix tbody a").first).to_have_text("EB-10")
 
     card = page.locator(".card", has_text="event/ack-twice-is-false")
