@@ -66,7 +66,7 @@ func Sum(run Run) string {
 	parts := []string{fmt.Sprintf("%d of %d cases passed on %s",
 		total(passed), total(judged), plural(len(run.Reports), "surface", "surfaces"))}
 	for _, r := range run.Reports {
-		if r.Broken == nil && r.Count(judged) == 0 {
+		if r.Broken == nil && r.Count(judged)+r.Count(incomplete) == 0 {
 			parts = append(parts, "no case ran on "+r.Surface)
 		}
 	}
