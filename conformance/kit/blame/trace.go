@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/eventbroker/eventbroker/conformance/kit/history"
 	"github.com/eventbroker/eventbroker/conformance/kit/runner"
 )
 
@@ -26,6 +27,9 @@ func traceOf(o runner.Outcome) trace {
 		t.suspects = map[suspect]bool{namedAs(o.Case.Spec[0], firstClause): true}
 		for _, clause := range o.Case.Spec {
 			t.suspects[namedAs(clause, anyClause)] = true
+		}
+		if clause := history.Clauses[o.Case.System]; o.Illegal != nil && clause != "" { // wrong single calls are shown first
+			t.suspects[suspect{situation{clause: clause}, shown}] = true
 		}
 		if o.WrongStep() == nil {
 			return t
