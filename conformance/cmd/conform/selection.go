@@ -23,8 +23,8 @@ type selection struct {
 	leftOut int           // the user's own cases that are outside the profiles
 }
 
-// choose returns the cases that pass the test, match a pattern and belong to the profiles. It is an error if the
-// profiles leave no case of a pattern, or without patterns of a source, or if the contract contradicts a user's case.
+// choose returns the cases that pass the test, match a pattern and belong to the profiles. Each pattern must keep a
+// case; without patterns, each source must. A user's case that the model fails is an error, too.
 func (s sources) choose(patterns []string, profiles profile.Selection, test func(corpus.Case) bool) (chosen selection, err error) {
 	if chosen.all, chosen.inputs, err = s.load(); err != nil {
 		return chosen, err

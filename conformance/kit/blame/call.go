@@ -83,8 +83,8 @@ func (c *call) describe(m model.System, op surface.Operation, before past) {
 	clause := op.Clause
 	if _, isEvent := m.(*model.Event); isEvent {
 		clause = clauseOfRefusal(invalid, op)
-		c.is(true, "EB-04", "a refusal")
-		c.is(true, "EB-04", "a wrong "+invalid.Argument)
+		c.is(true, noChange, "a refusal")
+		c.is(true, noChange, "a wrong "+invalid.Argument)
 	}
 	c.is(true, clause, "a refusal")
 	c.is(true, clause, "a wrong "+invalid.Argument)
