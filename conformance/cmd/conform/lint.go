@@ -47,12 +47,13 @@ func lint(from sources) (int, error) {
 	if err != nil {
 		return 0, err
 	}
+	clauses := from.contract()
 	if len(from) == 0 {
-		return len(all), corpus.Lint(all, from.contract(), nil, checkout())
+		return len(all), corpus.Lint(all, clauses, nil, checkout())
 	}
 	for _, in := range each {
 		own, problem := contractOf(in.name)
-		err = errors.Join(err, inFolder(problem, in.name), corpus.Lint(in.cases, own, from.contract(), nil))
+		err = errors.Join(err, inFolder(problem, in.name), corpus.Lint(in.cases, own, clauses, nil))
 		if in.name != builtIn {
 			err = errors.Join(err, from.checkOnModel(in.cases))
 		}

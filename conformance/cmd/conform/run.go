@@ -228,7 +228,11 @@ func (f *runFlags) run(cmd *cobra.Command, patterns []string) error {
 		}
 	}
 	// The old list judges the run, because a job may write the list each time. Only the baseline has the new list.
-	baseline, run := f.judged(run, p, newest), f.judged(run, p, p.known)
+	baseline := run
+	if f.files.baseline != "" {
+		baseline = f.judged(run, p, newest)
+	}
+	run = f.judged(run, p, p.known)
 	if run.Exit == runner.ExitBroken && f.files.baseline != "" {
 		cmd.PrintErrf("%s is not written, because an adapter is broken\n", f.files.baseline)
 		f.files.baseline = ""

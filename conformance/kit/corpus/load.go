@@ -96,11 +96,13 @@ func loadEntry(fsys fs.FS, name string, entry fs.DirEntry) ([]Case, error) {
 		return nil, &Problem{name, 0, "not read as cases: their files end in .yaml, .yml or .json; rename or remove it"}
 	}
 	data, err := readFile(fsys, name)
-	if err != nil || (strings.EqualFold(path.Ext(name), ".json") && isOtherJSON(data)) {
+	if err != nil || (isJSON(name) && isOtherJSON(data)) {
 		return nil, err
 	}
 	return parse(name, data)
 }
+
+func isJSON(name string) bool { return strings.EqualFold(path.Ext(name), ".json") }
 
 // isOtherJSON reports whether a file is an emptied report, a report, a saved history, or an object without any key of a
 // case file, such as a schema. All else must be read, so that a mistake in a case file shows.

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"errors"
 	"io"
-	"path"
 	"slices"
 	"strings"
 	"unicode"
@@ -25,7 +24,7 @@ func (r *reader) tree(data []byte) *yaml.Node {
 	switch err := textfile.CheckUTF8(data); {
 	case err != nil:
 		r.fail(0, "%s", err)
-	case strings.EqualFold(path.Ext(r.file), ".json"):
+	case isJSON(r.file):
 		root = r.jsonTree(data)
 	default:
 		root = r.yamlTree(data)

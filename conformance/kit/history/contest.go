@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/anishathalye/porcupine"
 	"github.com/eventbroker/eventbroker/conformance/kit/corpus"
 	"github.com/eventbroker/eventbroker/conformance/kit/model"
 )
@@ -14,15 +13,7 @@ import (
 // call, and all calls of the others overlap with that call, although they use other partitions.
 func (h History) Contested(limit time.Duration) bool {
 	return slices.ContainsFunc(h.searched(), func(topic History) bool {
-		result, info := porcupine.CheckOperationsVerbose(topic.porcupine(), operations(topic.Ops, nil), limit)
-		if result != porcupine.Ok {
-			return false
-		}
-		returned := topic.Ops
-		topic.Ops = nil
-		for _, i := range info.PartialLinearizations()[0][0] {
-			topic.Ops = append(topic.Ops, returned[i])
-		}
+		topic.Ops, _ = topic.search(operations(topic.Ops, nil), limit)
 		return topic.isContestedInOrder()
 	})
 }

@@ -31,15 +31,24 @@ func (h History) linearize(ops, pending []Op, suspect Op, limit time.Duration) (
 	list := operations(ops, append(slices.Clone(pending), suspect))
 	last := len(list) - 1
 	list[last].Return = suspect.To // its result is ignored, but its times count
-	result, info := porcupine.CheckOperationsVerbose(h.porcupine(), list, limit)
-	if result != porcupine.Ok {
+	order, indexes := h.search(list, limit)
+	if order == nil {
 		return nil, 0
 	}
-	indexes := info.PartialLinearizations()[0][0]
+	return order, slices.Index(indexes, last)
+}
+
+// search returns the calls in a legal order, and their indexes in the list. It returns nil if it finds no such order.
+func (h History) search(list []porcupine.Operation, limit time.Duration) (order []Op, indexes []int) {
+	result, info := porcupine.CheckOperationsVerbose(h.porcupine(), list, limit)
+	if result != porcupine.Ok {
+		return nil, nil
+	}
+	indexes = info.PartialLinearizations()[0][0]
 	for _, i := range indexes {
 		order = append(order, list[i].Input.(input).op)
 	}
-	return order, slices.Index(indexes, last)
+	return order, indexes
 }
 
 // answers returns what the model would return for order[wrong] before each of the calls, and

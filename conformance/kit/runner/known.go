@@ -64,9 +64,12 @@ func (k *Known) exceededBy(o Outcome) (*Divergence, bool) {
 			return &o.Wrong[worse.Index], true
 		}
 		return nil, o.Verdict == Fail && o.Wrong == nil
-	case (k.Verdict == Fail || o.steady) && o.BeyondPlain() != nil:
-		return o.BeyondPlain(), true
-	case k.MayLose || (k.Verdict != Fail && k.Verdict != Flaky):
+	case k.Verdict == Fail || o.steady:
+		if beyond := o.BeyondPlain(); beyond != nil {
+			return beyond, true
+		}
+	}
+	if k.MayLose || (k.Verdict != Fail && k.Verdict != Flaky) {
 		return nil, false
 	}
 	wrong, isLost := o.firstLoss()

@@ -15,13 +15,13 @@ func JudgeByModel(c *corpus.Case) *Divergence {
 	}
 	m, err := model.New(c.System, c.New, c.Options)
 	if err != nil || c.NewRaises != "" {
-		return Judge(c, adapter.Response{New: new(resultOf(nil, err))}, nil)
+		return Judge(c, adapter.Response{New: new(ResultOf(nil, err))}, nil)
 	}
 	for i, step := range c.Sequence() { // one at a time, because a wrong case may go on to fill the memory
 		if op, _ := surface.FindOperation(c.System, step.Call.Op); op.Waits {
 			break
 		}
-		response := adapter.Response{Results: [][]adapter.Result{{resultOf(m.Call(step.Call.Op, step.Call.Args))}}}
+		response := adapter.Response{Results: [][]adapter.Result{{ResultOf(m.Call(step.Call.Op, step.Call.Args))}}}
 		if d := Judge(&corpus.Case{System: c.System, Steps: []corpus.Step{step}}, response, nil); d != nil {
 			d.Step = i
 			return d
@@ -30,7 +30,8 @@ func JudgeByModel(c *corpus.Case) *Divergence {
 	return nil
 }
 
-func resultOf(value any, err error) adapter.Result {
+// ResultOf converts what a call of the model has returned into the result of an adapter.
+func ResultOf(value any, err error) adapter.Result {
 	if err != nil {
 		return adapter.Result{Error: corpus.KindOf(err), Message: err.Error()}
 	}

@@ -187,21 +187,14 @@ func judge(c *corpus.Case, broker maker) *runner.Divergence {
 func carryOut(c *corpus.Case, broker maker) adapter.Response {
 	system, err := broker(c.New, c.Options)
 	if err != nil {
-		failed := result(nil, err)
+		failed := runner.ResultOf(nil, err)
 		return adapter.Response{New: &failed}
 	}
 	var results []adapter.Result
 	for _, step := range c.Steps {
-		results = append(results, result(system.Call(step.Call.Op, step.Call.Args)))
+		results = append(results, runner.ResultOf(system.Call(step.Call.Op, step.Call.Args)))
 	}
 	return adapter.Response{Results: [][]adapter.Result{results}}
-}
-
-func result(value any, err error) adapter.Result {
-	if err != nil {
-		return adapter.Result{Error: corpus.KindOf(err), Message: err.Error()}
-	}
-	return adapter.Result{Value: value}
 }
 
 // describe shows the step that failed and the state of the model before it.

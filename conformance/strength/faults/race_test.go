@@ -125,7 +125,7 @@ func newRacingBroker(t *testing.T, c *corpus.Case) *racingBroker {
 
 func (b *racingBroker) do(call corpus.Call) adapter.Result {
 	b.calls = append(b.calls, call)
-	return result(b.Call(call.Op, call.Args))
+	return runner.ResultOf(b.Call(call.Op, call.Args))
 }
 
 // showsRace makes up to 200 histories, and reports whether any is illegal.

@@ -46,12 +46,12 @@ func concurrent(overlap bool) func(request) string {
 		if err != nil || !r.Record {
 			return faithful(r)
 		}
-		var results [][]any
+		var results, before []any
+		for _, call := range r.Before {
+			before = append(before, carryOut(m, decode(call).([]any)))
+		}
 		if r.Before != nil {
-			results = append(results, nil)
-			for _, call := range r.Before {
-				results[0] = append(results[0], carryOut(m, decode(call).([]any)))
-			}
+			results = append(results, before)
 		}
 		threads := make([][]any, len(r.Threads))
 		longest := slices.MaxFunc(r.Threads, func(a, b []json.RawMessage) int { return len(a) - len(b) })
@@ -68,16 +68,11 @@ func concurrent(overlap bool) func(request) string {
 				}
 			}
 		}
-		return line(map[string]any{"id": r.ID, "overlap": int64(1000), "results": anyList(append(results, threads...))})
+		for _, thread := range threads {
+			results = append(results, thread)
+		}
+		return line(map[string]any{"id": r.ID, "overlap": int64(1000), "results": results})
 	}
-}
-
-func anyList(lists [][]any) []any {
-	all := make([]any, len(lists))
-	for i, list := range lists {
-		all[i] = list
-	}
-	return all
 }
 
 // These match some requests and results that only extensions have.
