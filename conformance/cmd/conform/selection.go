@@ -18,7 +18,7 @@ type input struct {
 // A selection has the cases that a command line asks for.
 type selection struct {
 	all     []corpus.Case // of all sources
-	cases   []corpus.Case // those that are to run
+	cases   []corpus.Case // the cases to run
 	inputs  []input       // the sources, each of which must have a case that applies; nil if patterns select the cases
 	leftOut int           // the user's own cases that are outside the profiles
 }

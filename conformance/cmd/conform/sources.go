@@ -25,7 +25,7 @@ func (s *sources) add(flags *pflag.FlagSet) {
 		"use only the cases in this `FOLDER` or file; may be repeated, and --cases "+builtIn+" adds the built-in ones")
 }
 
-// flags returns the flags for a command line, each with a space in front.
+// flags returns the flags for a command line, each preceded by a space.
 func (s sources) flags() (text string) {
 	for _, name := range s {
 		text += " --cases " + quote(name)

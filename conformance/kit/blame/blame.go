@@ -3,7 +3,7 @@
 // The clauses that failing cases name are weak evidence. If a new group starts at the end of the log, a hundred cases
 // about other clauses fail, too, because they publish before they join. So the package describes each step by the
 // situations in which the reference model makes it, such as "a new group finds retained records". Each situation
-// belongs to a clause. The best suspect is the one that comes before most failures, and in the fewest cases that pass.
+// belongs to a clause. The package blames the situation that precedes many failures and is rare in passing cases.
 package blame
 
 import (

@@ -35,8 +35,8 @@ func (c *call) number(name string) int64 {
 	return n
 }
 
-// situationsOf returns the situations of the constructor, and then those of each step. Outside the core, it knows only
-// the clause of each operation.
+// situationsOf returns a list of situations for the constructor, and then a list for each step. Outside the core, a
+// step has only the clause of its operation.
 func situationsOf(c *corpus.Case, steps []corpus.Step) [][]situation {
 	system, _ := surface.FindSystem(c.System)
 	all := [][]situation{{{system.Clause, "new"}, {system.Clause, fmt.Sprint("new", c.New)}}}

@@ -21,7 +21,7 @@ const (
 	named                   // the case names the clause
 )
 
-// The first clause of a case is the one that it is mainly about.
+// Places in a case's list of clauses. The main clause comes first.
 const (
 	anyClause   = "any"
 	firstClause = "first"

@@ -43,8 +43,7 @@ var yamlHints = []struct{ err, line, advice string }{
 var (
 	yamlLine = regexp.MustCompile(`^line (\d+): `)
 
-	// In messages of the parser of yaml.v3, the first line is 0. In those of its scanner it
-	// is 1.
+	// The parser of yaml.v3 counts lines from 0, but its scanner counts from 1.
 	yamlParser = regexp.MustCompile(`^did not find expected (node|'-'|key|<|',' or)`)
 
 	oddSpace = regexp.MustCompile(`^[ -]*(\w+:)?\x{a0}`)

@@ -180,7 +180,7 @@ func TestRun_OverlapAloneShowsNoRace(t *testing.T) {
 	}
 	for why, tc := range map[string]struct {
 		last    string // the topic of the second thread's last call
-		every   int    // in one of this many rounds, the first thread sleeps in its first call, and not in its second
+		every   int    // the first thread sleeps in its first call every n rounds, and otherwise in its second
 		verdict runner.Verdict
 		rounds  int
 	}{
