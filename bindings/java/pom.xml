@@ -207,6 +207,7 @@
                             <exclude>**/eventbroker/Blocked.java</exclude>
                             <exclude>**/eventbroker/GroupRecordStatus.java</exclude>
                             <exclude>**/eventbroker/GroupStatus.java</exclude>
+                            <exclude>**/eventbroker/HeadStatus.java</exclude>
                             <exclude>**/eventbroker/PendingRecord.java</exclude>
                             <exclude>**/eventbroker/Problem.java</exclude>
                             <exclude>**/eventbroker/RecordStatus.java</exclude>

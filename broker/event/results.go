@@ -86,6 +86,18 @@ type Blocked = base.Blocked
 //   - Duplicates int64: the number of records that were ever dropped because the topic remembered their id.
 type TopicStatus = base.TopicStatus
 
+// A HeadStatus describes the record that a group settles next, of one key or partition. A later version may add to its
+// fields:
+//
+//   - Offset int64: the record's offset.
+//   - ID string: the record's id; empty if it has none.
+//   - Attempt int: the number of its current or next attempt.
+//   - Reason string: the reason of its last failed attempt; empty if none was given.
+//   - Member string: the member that holds it; empty if it is not in flight.
+//   - Since time.Time: when the member got it; zero if it is not in flight, or if poll has returned it.
+//   - RestsUntil time.Time: when its back-off ends or has ended; zero if it is in flight or has no back-off.
+type HeadStatus = base.HeadStatus
+
 // A GroupRecordStatus says what has become of a record in one group. A later version may add to its fields:
 //
 //   - Name string: the name of the group.
@@ -97,6 +109,11 @@ type TopicStatus = base.TopicStatus
 //   - Delivery int64: the number with which a dead letter is redelivered or discarded. In other states it is 0, with
 //     one exception: if a later record has taken a dead letter's id and is forgotten, the state is unknown, and the
 //     delivery, attempt and reason describe the outdated dead letter.
+//   - WaitsFor WaitCause: what keeps the record from being settled. It is empty unless the record is delayed, waiting,
+//     running or retrying.
+//   - Head *HeadStatus: the record that must be settled first: the next record of the same key, or with order by
+//     partition of the same partition. That may be the record itself. It is missing if the record is delayed or
+//     settled, or if the group has yet to read a record of this key.
 type GroupRecordStatus = base.GroupRecordStatus
 
 // A RecordState is a string for the field State of a [GroupRecordStatus].
@@ -122,6 +139,37 @@ const (
 	StateUnknown RecordState = base.StateUnknown
 )
 
+// A WaitCause is a string for the field WaitsFor of a [GroupRecordStatus].
+type WaitCause = base.WaitCause
+
+// The values of a [WaitCause]. A later version may add some.
+const (
+	// WaitHandler is "handler": a member has it, and has not settled it.
+	WaitHandler WaitCause = base.WaitHandler
+	// WaitDelay is "delay": it is not due.
+	WaitDelay WaitCause = base.WaitDelay
+	// WaitSalvage is "salvage": a damaged block holds it up.
+	WaitSalvage WaitCause = base.WaitSalvage
+	// WaitPause is "pause": the group is paused.
+	WaitPause WaitCause = base.WaitPause
+	// WaitWorker is "worker": the group has no members.
+	WaitWorker WaitCause = base.WaitWorker
+	// WaitKey is "key": the head is another record of its key.
+	WaitKey WaitCause = base.WaitKey
+	// WaitPartition is "partition": the head is another record of its partition.
+	WaitPartition WaitCause = base.WaitPartition
+	// WaitBackoff is "backoff": its back-off has not ended.
+	WaitBackoff WaitCause = base.WaitBackoff
+	// WaitRoom is "room": it is due, but its partition is full.
+	WaitRoom WaitCause = base.WaitRoom
+	// WaitWindow is "window": records of other keys fill the group's window.
+	WaitWindow WaitCause = base.WaitWindow
+	// WaitIsolation is "isolation": it or another record may have crashed a process, and must run apart.
+	WaitIsolation WaitCause = base.WaitIsolation
+	// WaitTurn is "turn": it can run as soon as a member asks, and earlier records are taken.
+	WaitTurn WaitCause = base.WaitTurn
+)
+
 // A RecordStatus says what has become of the record with an id. It is the result of [Broker.Find]. A later version may
 // add to its fields:
 //
@@ -131,6 +179,8 @@ const (
 //   - Offset int64: the record's offset; -1 if it is unknown, and -2 if it is delayed or was cancelled.
 //   - Due time.Time: when the record is due; zero if it is not delayed.
 //   - Groups []GroupRecordStatus: what has become of the record in each group, sorted by name.
+//   - Record *ConsumerRecord: the record, with 0 as its attempt and delivery. It is missing if the topic has deleted
+//     the record, or if its block is damaged.
 type RecordStatus = base.RecordStatus
 
 // A Problem is something that an operator should look at. It is a result of [Broker.Problems]. A pause is no problem,

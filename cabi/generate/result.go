@@ -36,7 +36,7 @@ type field struct {
 
 	kind     kind     // of the value, or of each element
 	list     bool     // it is a slice
-	optional bool     // it is a pointer to a result
+	optional bool     // it is a pointer to a result or a record
 	of       string   // goType without [] or *
 	choices  []choice // the values of a choiceKind
 }
@@ -184,7 +184,7 @@ func (d *declarations) describe(declared *ast.Field) (field, error) {
 		f.kind = choiceKind
 		f.choices = d.choices[f.of]
 	}
-	mayBeOptional := !f.list && f.kind == resultKind
+	mayBeOptional := !f.list && (f.kind == resultKind || f.kind == recordKind)
 	if f.kind == 0 || (f.optional && !mayBeOptional) {
 		return f, fmt.Errorf("%s has the type %s, which a frame cannot carry", f.name, f.goType)
 	}

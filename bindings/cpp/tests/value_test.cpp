@@ -185,15 +185,17 @@ TEST(Value, ReaderSkipsUnknownFieldsAndLeavesMissingOnesEmpty) {
         (write(values), ...);
         return std::string(static_cast<const char *>(words.data()), static_cast<std::size_t>(words.size()));
     };
-    const std::string longer = frame("a", "retrying", 2, "boom", 0, "unknown field", 9);
+    const std::string longer = frame("a", "retrying", 2, "boom", 0, "turn", 0, "unknown field", 9);
     const std::string shorter = frame("b", "handled");
-    const std::string bytes = frame("retrying", 1, 5, 0, 2, longer, shorter, 9);
+    const std::string bytes = frame("retrying", 1, 5, 0, 2, longer, shorter, 0, 9);
     std::vector<std::int64_t> words(bytes.size() / 8);
     std::memcpy(words.data(), bytes.data(), bytes.size());
     EXPECT_EQ(printed(detail::read_record_status({words.data(), static_cast<std::int64_t>(bytes.size())})),
               R"(RecordStatus(state="retrying", partition=1, offset=5, due=null, groups=[)"
-              R"(GroupRecordStatus("a", state="retrying", attempt=2, reason="boom", delivery=0), )"
-              R"(GroupRecordStatus("b", state="handled", attempt=0, reason="", delivery=0)]))");
+              R"(GroupRecordStatus("a", state="retrying", attempt=2, reason="boom", delivery=0, )"
+              R"(waits_for="turn", head=null), )"
+              R"(GroupRecordStatus("b", state="handled", attempt=0, reason="", delivery=0, )"
+              R"(waits_for="", head=null)], record=null))");
 }
 
 TEST(Value, PrintsOnlyTheBeginningOfLongTexts) {

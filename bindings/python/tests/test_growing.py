@@ -94,12 +94,14 @@ def test_a_constructor_names_the_wrong_field() -> None:
 
 
 def test_a_reader_skips_unknown_fields_and_leaves_missing_ones_empty() -> None:
-    longer = frame("a", "retrying", 2, "boom", 0, "unknown field", 9)
+    longer = frame("a", "retrying", 2, "boom", 0, "turn", 0, "unknown field", 9)
     shorter = frame("b", "handled")
-    data = frame("retrying", 1, 5, 0, 2, longer, shorter, 9)
+    data = frame("retrying", 1, 5, 0, 2, longer, shorter, 0, 9)
     found = results.read_record_status(ResultReader(data))
     groups = [
-        GroupRecordStatus(name="a", state="retrying", attempt=2, reason="boom", delivery=0),
+        GroupRecordStatus(
+            name="a", state="retrying", attempt=2, reason="boom", delivery=0, waits_for="turn"
+        ),
         GroupRecordStatus(name="b", state="handled", attempt=0, reason="", delivery=0),
     ]
     assert found == RecordStatus(state="retrying", partition=1, offset=5, due=None, groups=groups)

@@ -72,12 +72,24 @@ inline const ordered_json topic_status = {
     {"duplicates", "number"},
 };
 
+inline const ordered_json head_status = {
+    {"offset", "number"},
+    {"id", "text"},
+    {"attempt", "number"},
+    {"reason", "text"},
+    {"member", "text"},
+    {"since", "number"},
+    {"rests_until", "number"},
+};
+
 inline const ordered_json group_record_status = {
     {"name", "text"},
     {"state", "text"},
     {"attempt", "number"},
     {"reason", "text"},
     {"delivery", "number"},
+    {"waits_for", "text"},
+    {"head", optional_of(frame_of(head_status))},
 };
 
 inline const ordered_json record_status = {
@@ -86,6 +98,7 @@ inline const ordered_json record_status = {
     {"offset", "number"},
     {"due", "number"},
     {"groups", list_of(frame_of(group_record_status))},
+    {"record", optional_of("record")},
 };
 
 inline const ordered_json problem = {

@@ -72,12 +72,24 @@ inline void to_json(adapter::json &json, const TopicStatus &value) {
     json["duplicates"] = field_of(value.duplicates);
 }
 
+inline void to_json(adapter::json &json, const HeadStatus &value) {
+    json["offset"] = field_of(value.offset);
+    json["id"] = field_of(value.id);
+    json["attempt"] = field_of(value.attempt);
+    json["reason"] = field_of(value.reason);
+    json["member"] = field_of(value.member);
+    json["since"] = field_of(value.since);
+    json["rests_until"] = field_of(value.rests_until);
+}
+
 inline void to_json(adapter::json &json, const GroupRecordStatus &value) {
     json["name"] = field_of(value.name);
     json["state"] = field_of(value.state);
     json["attempt"] = field_of(value.attempt);
     json["reason"] = field_of(value.reason);
     json["delivery"] = field_of(value.delivery);
+    json["waits_for"] = field_of(value.waits_for);
+    json["head"] = field_of(value.head);
 }
 
 inline void to_json(adapter::json &json, const RecordStatus &value) {
@@ -86,6 +98,7 @@ inline void to_json(adapter::json &json, const RecordStatus &value) {
     json["offset"] = field_of(value.offset);
     json["due"] = field_of(value.due);
     json["groups"] = field_of(value.groups);
+    json["record"] = field_of(value.record);
 }
 
 inline void to_json(adapter::json &json, const Problem &value) {

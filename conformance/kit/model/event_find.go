@@ -19,20 +19,27 @@ type finding struct {
 	isOutdated        bool
 }
 
-// find says what has become of the record with the id (EX-55).
+// find says what has become of the record with the id (EX-55, EX-64).
 func (e *Event) find(c eventCall) any {
 	topic := e.Topics[c.topic]
 	receipt, isRemembered := e.Rules.Remembers(topic, c.id)
 	at := EventPosition{receipt.Partition, receipt.Offset}
 	var due int64
+	var record any
 	var common string // the state of every group, if the record is not in the log
 	switch p, i, isDelayed := topic.delayedByID(c.id); {
 	case isDelayed:
-		common, due = "delayed", topic.Partitions[p].Delayed[i].Due
+		delayed := EventLetter{Partition: p, EventRecord: topic.Partitions[p].Delayed[i].EventRecord}
+		delayed.Offset = Delayed
+		common, due, record = "delayed", delayed.Due, letterValue(c.topic, delayed)
 	case !isRemembered:
 		at = topic.lastLetter(c.id)
 	case at.Offset == Delayed:
 		common = "dropped"
+	}
+	content, isKept := topic.contentAt(at)
+	if isKept {
+		record = letterValue(c.topic, EventLetter{Partition: at.Partition, EventRecord: content})
 	}
 	groups := []any{}
 	var states []string
@@ -44,13 +51,19 @@ func (e *Event) find(c eventCall) any {
 		if f.state != "dropped" || !topic.Groups[name].isLate(at) {
 			states = append(states, f.state)
 		}
-		groups = append(groups, map[string]any{
+		group := map[string]any{
 			"name": name, "state": f.state, "attempt": f.attempt, "reason": f.reason, "delivery": f.delivery,
-		})
+			"waits_for": "", "head": nil,
+		}
+		if slices.Contains([]string{"delayed", "waiting", "running", "retrying"}, f.state) {
+			w := waiting{topic, topic.Groups[name], at, content.Key, due}
+			group["waits_for"], group["head"] = e.explain(w, f.state)
+		}
+		groups = append(groups, group)
 	}
 	return map[string]any{
 		"state":     cmp.Or(common, topic.sumUp(states, at)),
-		"partition": int64(at.Partition), "offset": at.Offset, "due": timeValue(due), "groups": groups,
+		"partition": int64(at.Partition), "offset": at.Offset, "due": timeValue(due), "groups": groups, "record": record,
 	}
 }
 

@@ -21,7 +21,7 @@ func MayBeSet(t Type) bool { return t == Time || t == String }
 // MayBePartial reports whether a case may leave out fields of this result, because it is about only a few of them. The
 // kit compares the fields that the case names. An adapter always returns all fields.
 func (s *Struct) MayBePartial() bool {
-	return s == TopicStatus || s == GroupStatus || s == PendingRecord
+	return slices.Contains([]*Struct{TopicStatus, GroupStatus, PendingRecord, RecordStatus, GroupRecordStatus}, s)
 }
 
 // HasSet reports whether an expected result has [Set] in some field.

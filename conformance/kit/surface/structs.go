@@ -90,9 +90,15 @@ var (
 	// RecordStatus is the result of find.
 	RecordStatus = &Struct{"record status", []Param{
 		{"state", String}, {"partition", Int32}, {"offset", Int64}, {"due", Time}, {"groups", List{GroupRecordStatus}},
+		{"record", Optional{ConsumerRecord}},
 	}}
 	GroupRecordStatus = &Struct{"group record status", []Param{
 		{"name", Identifier}, {"state", String}, {"attempt", Int32}, {"reason", String}, {"delivery", Int64},
+		{"waits_for", String}, {"head", Optional{HeadStatus}},
+	}}
+	HeadStatus = &Struct{"head status", []Param{
+		{"offset", Int64}, {"id", String}, {"attempt", Int32}, {"reason", String}, {"member", String}, {"since", Time},
+		{"rests_until", Time},
 	}}
 	// Problem is an element of problems. Its topic and group may be "".
 	Problem = &Struct{"problem", []Param{

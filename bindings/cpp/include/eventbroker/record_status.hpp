@@ -15,6 +15,71 @@
 namespace eventbroker {
 inline namespace EVENTBROKER_RELEASE {
 
+/// A HeadStatus describes the record that a group settles next, of one key or partition. A later version may add
+/// fields. Each time is an optional time point of std::chrono::system_clock.
+struct HeadStatus : private detail::Extensible {
+    /// The record's offset.
+    std::int64_t offset = 0;
+
+    /// The record's id; empty if it has none.
+    std::string id{};
+
+    /// The number of its current or next attempt.
+    std::int64_t attempt = 0;
+
+    /// The reason of its last failed attempt; empty if none was given.
+    std::string reason{};
+
+    /// The member that holds it; empty if it is not in flight.
+    std::string member{};
+
+    /// When the member got it; empty if it is not in flight, or if poll has returned it.
+    detail::OptionalTime since{};
+
+    /// When its back-off ends or has ended; empty if it is in flight or has no back-off.
+    detail::OptionalTime rests_until{};
+};
+
+[[nodiscard]] inline bool operator==(const HeadStatus &a, const HeadStatus &b) {
+    return a.offset == b.offset &&
+           a.id == b.id &&
+           a.attempt == b.attempt &&
+           a.reason == b.reason &&
+           a.member == b.member &&
+           a.since == b.since &&
+           a.rests_until == b.rests_until;
+}
+
+
+/// Prints the name of the type and all fields. Times and durations are in milliseconds.
+inline std::ostream &operator<<(std::ostream &out, const HeadStatus &value) {
+    out << "HeadStatus(";
+    out << "offset=" << detail::Printed{value.offset};
+    out << ", id=" << detail::Printed{value.id};
+    out << ", attempt=" << detail::Printed{value.attempt};
+    out << ", reason=" << detail::Excerpt{value.reason};
+    out << ", member=" << detail::Printed{value.member};
+    out << ", since=" << detail::Printed{value.since};
+    out << ", rests_until=" << detail::Printed{value.rests_until};
+    return out << ")";
+}
+
+namespace detail {
+
+inline HeadStatus read_head_status(ResultReader frame) {
+    HeadStatus value;
+    value.offset = frame.number();
+    value.id = frame.string();
+    value.attempt = frame.number();
+    value.reason = frame.string();
+    value.member = frame.string();
+    value.since = optional_time(frame.number());
+    value.rests_until = optional_time(frame.number());
+    return value;
+}
+
+} // namespace detail
+
 /// A GroupRecordStatus says what has become of a record in one group. A later version may add fields.
 struct GroupRecordStatus : private detail::Extensible {
     /// The name of the group.
@@ -43,6 +108,27 @@ struct GroupRecordStatus : private detail::Extensible {
     /// a later record has taken a dead letter's id and is forgotten, the state is unknown, and the delivery, attempt
     /// and reason describe the outdated dead letter.
     std::int64_t delivery = 0;
+
+    /// What keeps the record from being settled. It is empty unless the record is delayed, waiting, running or
+    /// retrying. A later version may add to these values:
+    /// - "handler": a member has it, and has not settled it
+    /// - "delay": it is not due
+    /// - "salvage": a damaged block holds it up
+    /// - "pause": the group is paused
+    /// - "worker": the group has no members
+    /// - "key": the head is another record of its key
+    /// - "partition": the head is another record of its partition
+    /// - "backoff": its back-off has not ended
+    /// - "room": it is due, but its partition is full
+    /// - "window": records of other keys fill the group's window
+    /// - "isolation": it or another record may have crashed a process, and must run apart
+    /// - "turn": it can run as soon as a member asks, and earlier records are taken
+    std::string waits_for{};
+
+    /// The record that must be settled first: the next record of the same key, or with order by partition of the same
+    /// partition. That may be the record itself. It is missing if the record is delayed or settled, or if the group has
+    /// yet to read a record of this key.
+    std::optional<HeadStatus> head{};
 };
 
 [[nodiscard]] inline bool operator==(const GroupRecordStatus &a, const GroupRecordStatus &b) {
@@ -50,7 +136,9 @@ struct GroupRecordStatus : private detail::Extensible {
            a.state == b.state &&
            a.attempt == b.attempt &&
            a.reason == b.reason &&
-           a.delivery == b.delivery;
+           a.delivery == b.delivery &&
+           a.waits_for == b.waits_for &&
+           a.head == b.head;
 }
 
 
@@ -62,6 +150,8 @@ inline std::ostream &operator<<(std::ostream &out, const GroupRecordStatus &valu
     out << ", attempt=" << detail::Printed{value.attempt};
     out << ", reason=" << detail::Excerpt{value.reason};
     out << ", delivery=" << detail::Printed{value.delivery};
+    out << ", waits_for=" << detail::Printed{value.waits_for};
+    out << ", head=" << detail::Printed{value.head};
     return out << ")";
 }
 
@@ -74,6 +164,8 @@ inline GroupRecordStatus read_group_record_status(ResultReader frame) {
     value.attempt = frame.number();
     value.reason = frame.string();
     value.delivery = frame.number();
+    value.waits_for = frame.string();
+    value.head = frame.optional([&] { return read_head_status(frame.frame()); });
     return value;
 }
 
@@ -106,6 +198,10 @@ struct RecordStatus : private detail::Extensible {
 
     /// What has become of the record in each group, sorted by name.
     std::vector<GroupRecordStatus> groups{};
+
+    /// The record, with 0 as its attempt and delivery. It is missing if the topic has deleted the record, or if its
+    /// block is damaged.
+    std::optional<ConsumerRecord> record{};
 };
 
 [[nodiscard]] inline bool operator==(const RecordStatus &a, const RecordStatus &b) {
@@ -113,7 +209,8 @@ struct RecordStatus : private detail::Extensible {
            a.partition == b.partition &&
            a.offset == b.offset &&
            a.due == b.due &&
-           a.groups == b.groups;
+           a.groups == b.groups &&
+           a.record == b.record;
 }
 
 
@@ -125,6 +222,7 @@ inline std::ostream &operator<<(std::ostream &out, const RecordStatus &value) {
     out << ", offset=" << detail::Printed{value.offset};
     out << ", due=" << detail::Printed{value.due};
     out << ", groups=" << detail::Printed{value.groups};
+    out << ", record=" << detail::Printed{value.record};
     return out << ")";
 }
 
@@ -137,6 +235,7 @@ inline RecordStatus read_record_status(ResultReader frame) {
     value.offset = frame.number();
     value.due = optional_time(frame.number());
     value.groups = frame.list([&] { return read_group_record_status(frame.frame()); });
+    value.record = frame.optional([&] { return frame.record(); });
     return value;
 }
 

@@ -149,6 +149,7 @@ __all__ = [
     "GroupPartition",
     "GroupRecordStatus",
     "GroupStatus",
+    "HeadStatus",
     "HeldRecord",
     "InUseError",
     "InternalError",

@@ -178,10 +178,12 @@ func (ids *idState) isKept(place stored.IDPlace) bool {
 	return false
 }
 
-// holdsBack reports whether the record at the offset is in the backlog of the entry.
-func (w *window) holdsBack(e *entry, offset int64) bool {
-	_, found := sort.Find(e.backlog.len(), func(i int) int { return int(offset - w.heldBackAt(e, i).Number) })
-	return found
+// indexInBacklog returns the index of the record at the offset in the backlog of the entry, or -1.
+func (w *window) indexInBacklog(e *entry, offset int64) int {
+	if i, found := sort.Find(e.backlog.len(), func(i int) int { return int(offset - w.heldBackAt(e, i).Number) }); found {
+		return i
+	}
+	return -1
 }
 
 func (ids *idState) keyHint(record stored.Record) stored.KeyHint {

@@ -185,7 +185,7 @@ func (w *window) isHeldBack(r *base.ConsumerRecord) bool {
 		return false
 	}
 	head := w.heads[stored.RecordOf(r).KeyHash()]
-	return head != nil && head.lowest <= r.Offset && w.holdsBack(head, r.Offset)
+	return head != nil && head.lowest <= r.Offset && w.indexInBacklog(head, r.Offset) >= 0
 }
 
 // cloneDropped gives equal lists the same form, whether they were emptied or restored.

@@ -160,20 +160,32 @@ func (w *window) hasEntry(offset int64) bool {
 
 // hasRecord is hasEntry, but also searches the backlogs.
 func (w *window) hasRecord(offset int64, key stored.KeyHint) bool {
-	if offset < w.firstOffset() {
-		return false
-	}
+	// The backlogs come last, because they may be in blocks.
 	if w.hasEntry(offset) {
 		return true
 	}
-	// The backlogs come last, because they may be in blocks. A replay must read the same ones as the call.
+	head, _ := w.findHeldBack(offset, key)
+	return head != nil
+}
+
+// findHeldBack returns the head whose backlog has the record at this offset, and the record's index there. The head is
+// nil if no backlog has the record. A replay must read the same blocks as the call, so the search has a fixed order.
+func (w *window) findHeldBack(offset int64, key stored.KeyHint) (head *entry, index int) {
+	if offset < w.firstOffset() {
+		return nil, 0
+	}
 	heads := w.entries
 	if key != 0 {
 		heads = w.search(byKey, int64(key))
 	}
 	heads = filter(heads, func(e *entry) bool { return e.backlog.len() > 0 && (e.Letter || e.Offset < offset) })
 	slices.SortFunc(heads, func(a, b *entry) int { return cmp.Compare(a.index, b.index) })
-	return slices.ContainsFunc(heads, func(e *entry) bool { return w.holdsBack(e, offset) })
+	for _, e := range heads {
+		if i := w.indexInBacklog(e, offset); i >= 0 {
+			return e, i
+		}
+	}
+	return nil, 0
 }
 
 func filter[T any](items []T, chosen func(T) bool) (result []T) {

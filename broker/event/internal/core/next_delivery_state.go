@@ -1,7 +1,9 @@
 package core
 
 import (
+	"iter"
 	"math"
+	"slices"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
@@ -105,6 +107,19 @@ func (d *deliveryState) firstRedelivery(p *partition) base.ConsumerRecord {
 	onDisk := d.deadOnDisk.Redelivery(p.useBlocks(0), p.index, 0)
 	onDisk.Attempt = first.Attempt // first is only a placeholder
 	return onDisk
+}
+
+// redeliveriesOf yields the partition's redeliveries in their order.
+func (d *deliveryState) redeliveriesOf(p *partition) iter.Seq[base.ConsumerRecord] {
+	return func(yield func(base.ConsumerRecord) bool) {
+		onDisk := d.deadOnDisk.Redeliveries(p.index)
+		for i := range onDisk {
+			if !yield(d.deadOnDisk.Redelivery(p.useBlocks(0), p.index, i)) {
+				return
+			}
+		}
+		slices.Values(d.progress[p.index].redeliveries[min(onDisk, 1):])(yield) // skips the placeholder
+	}
 }
 
 // settleRedelivery removes the partition's first redelivery for good.

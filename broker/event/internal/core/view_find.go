@@ -13,7 +13,8 @@ type Found struct {
 	base.Position       // its offset is [base.Delayed] if the record is delayed or was cancelled
 	Due           int64 // 0 unless it is delayed
 
-	key stored.KeyHint
+	key     stored.KeyHint
+	delayed *delayedRecord // nil unless it is delayed
 }
 
 // FindID returns the record for which a send with this id would be a duplicate (EX-36). It returns false if there is
@@ -27,7 +28,7 @@ func (v View) FindID(id string) (Found, bool) {
 	switch delayed, place, hasPlace := ids.locate(hash, v.topic.delays); {
 	case delayed != nil:
 		at := base.Position{Partition: delayed.partition, Offset: base.Delayed}
-		return Found{Position: at, Due: delayed.Time.Due}, true
+		return Found{Position: at, Due: delayed.Time.Due, delayed: delayed}, true
 	case !hasPlace:
 	case place.Cancelled && ids.isInWindow(place):
 		return Found{Position: base.Position{Partition: int(place.Partition), Offset: base.Delayed}}, true
@@ -42,6 +43,44 @@ func (v View) FindID(id string) (Found, bool) {
 func (ids *idState) isInWindow(place stored.IDPlace) bool {
 	p := ids.Period(place.Number)
 	return p != nil && ids.endOf(*p) > ids.clock.callTime()
+}
+
+// Content returns a record that is delayed, retained or in the history.
+func (v View) Content(record Found) (base.ConsumerRecord, bool) {
+	if record.delayed != nil {
+		return v.topic.partitions[record.Partition].consumerRecord(base.Delayed, record.delayed.Record), true
+	}
+	if record.Offset >= 0 {
+		if p := &v.topic.partitions[record.Partition]; v.oldest(p) <= record.Offset && record.Offset < p.end() {
+			return p.consumerRecord(record.Offset, p.record(record.Offset)), true
+		}
+	}
+	return base.ConsumerRecord{}, false
+}
+
+// Content returns the group's own copy of a record: from its window, its redeliveries or its dead letters.
+func (v GroupView) Content(id string, record Found) (base.ConsumerRecord, bool) {
+	p := &v.topic.partitions[record.Partition]
+	w := v.group.window(record.Partition)
+	if entries := w.entriesAt(record.Offset); len(entries) > 0 {
+		return w.readEntry(entries[0]), true
+	}
+	if head, i := w.findHeldBack(record.Offset, record.key); head != nil {
+		return p.consumerRecord(record.Offset, w.heldBackAt(head, i).Record), true
+	}
+	if v.isRedelivered(record.Position) {
+		for r := range v.group.deliveries.redeliveriesOf(p) {
+			if r.Offset == record.Offset {
+				return r, true
+			}
+		}
+	}
+	for f := range v.DeadLettersWithID(id) {
+		if f.Record.Partition == record.Partition && f.Record.Offset == record.Offset {
+			return f.Record, true
+		}
+	}
+	return base.ConsumerRecord{}, false
 }
 
 // IsRetained reports whether the topic retains the record at a position that it has given out.
@@ -60,7 +99,7 @@ func (v View) Groups() (groups []GroupView) {
 // Name returns the name of the group.
 func (v GroupView) Name() string { return v.group.name }
 
-// PendingAt returns the pending copies of a record, in the order of [Pending.ComparePosition].
+// PendingAt returns the pending copies of a record, in the order of [Pending.CompareProgress].
 func (v GroupView) PendingAt(at base.Position) (copies []*Pending) {
 	add := func(p Pending) {
 		if p.Offset == at.Offset && (p.Member != "" || p.Failures > 0) {
@@ -79,7 +118,7 @@ func (v GroupView) PendingAt(at base.Position) (copies []*Pending) {
 		p.setEntry(e)
 		add(p)
 	}
-	slices.SortFunc(copies, (*Pending).ComparePosition)
+	slices.SortFunc(copies, (*Pending).CompareProgress)
 	return copies
 }
 

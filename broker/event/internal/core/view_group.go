@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"iter"
 	"math/bits"
+	"slices"
 	"sort"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
@@ -195,6 +196,14 @@ func (p *Pending) ComparePosition(other *Pending) int {
 		return -1
 	}
 	return 1
+}
+
+// CompareProgress orders the copies of one record: a copy in flight comes first, and then a copy that has failed.
+func (p *Pending) CompareProgress(other *Pending) int {
+	rank := func(p *Pending) int {
+		return slices.Index([]bool{p.Member != "", p.Failures > 0, true}, true)
+	}
+	return cmp.Or(rank(p)-rank(other), p.ComparePosition(other))
 }
 
 // Location returns the place of a window's record in a block. It returns nil for all other records.

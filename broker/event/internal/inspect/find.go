@@ -15,7 +15,7 @@ var urgentFirst = []base.RecordState{
 	base.StateDropped, base.StateUnknown, base.StateHandled,
 }
 
-// Find returns what has become of the record with this id (EX-55).
+// Find returns what has become of the record with this id (EX-55, EX-64).
 func Find(b *core.Broker, topic, id string) (base.RecordStatus, error) {
 	if err := cmp.Or(b.CheckOpen(), base.CheckNamedID(id)); err != nil {
 		return base.RecordStatus{}, err
@@ -42,22 +42,28 @@ func Find(b *core.Broker, topic, id string) (base.RecordStatus, error) {
 	status.Partition = found.Partition
 	status.Offset = found.Offset
 	var deciding []base.RecordState
-	for _, g := range groups {
-		inGroup := base.GroupRecordStatus{State: status.State}
+	findings := make([]groupFinding, len(groups))
+	for i, g := range groups {
+		inGroup := groupFinding{base.GroupRecordStatus{State: status.State}, g, found}
 		if found.Offset >= 0 && isRemembered {
-			inGroup = findRemembered(g, id, found)
+			inGroup.GroupRecordStatus, inGroup.found = findRemembered(g, id, found)
 		} else if found.Offset >= 0 {
-			inGroup = cmp.Or(findDeadLetter(g, id, found.Position), inGroup)
+			inGroup.GroupRecordStatus = cmp.Or(findDeadLetter(g, id, found.Position), inGroup.GroupRecordStatus)
 			if inGroup.Delivery != 0 && g.IsOutdated(inGroup.Delivery) {
 				inGroup.State = base.StateUnknown
 			}
 		}
 		inGroup.Name = g.Name()
-		status.Groups = append(status.Groups, inGroup)
+		findings[i] = inGroup
 		hasMissed := inGroup.State == base.StateDropped || inGroup.State == base.StateUnknown
 		if isLate := hasMissed && found.Offset >= 0 && g.IsLate(found.Position); !isLate {
 			deciding = append(deciding, inGroup.State)
 		}
+	}
+	status.Record = readContent(v, id, found, findings)
+	for _, inGroup := range findings {
+		inGroup.explain(status.Record)
+		status.Groups = append(status.Groups, inGroup.GroupRecordStatus)
 	}
 	if len(deciding) > 0 {
 		status.State = slices.MinFunc(deciding, func(a, b base.RecordState) int {
@@ -86,35 +92,31 @@ func lastDeadLetter(groups []core.GroupView, id string) base.Position {
 	return base.Position{Partition: last.Partition, Offset: last.Offset}
 }
 
-// findRemembered returns the state of a published record.
-func findRemembered(g core.GroupView, id string, record core.Found) base.GroupRecordStatus {
+// findRemembered returns the state of a published record, and the position at which the group has it.
+func findRemembered(g core.GroupView, id string, record core.Found) (base.GroupRecordStatus, core.Found) {
 	status := findAt(g, id, record)
 	if status.State == base.StateUnknown {
 		if old, found := g.FindRenumbered(id, record); found {
-			return findAt(g, id, old)
+			return findAt(g, id, old), old
 		}
 	}
-	return status
+	return status, record
 }
 
 // findAt returns the first state that holds at the record's position.
 func findAt(g core.GroupView, id string, record core.Found) base.GroupRecordStatus {
 	at := record.Position
-	copies := g.PendingAt(at)
-	if i := slices.IndexFunc(copies, func(p *core.Pending) bool { return p.Member != "" }); i >= 0 {
-		return pendingStatus(base.StateRunning, copies[i])
-	}
-	if len(copies) > 0 {
-		return pendingStatus(base.StateRetrying, copies[0])
+	if copies := g.PendingAt(at); len(copies) > 0 {
+		status := base.GroupRecordStatus{State: base.StateRetrying, Attempt: copies[0].Failures + 1, Reason: copies[0].Reason}
+		if copies[0].Member != "" {
+			status.State = base.StateRunning
+		}
+		return status
 	}
 	if g.IsUnsettled(record) {
 		return base.GroupRecordStatus{State: base.StateWaiting}
 	}
 	return cmp.Or(findDeadLetter(g, id, at), base.GroupRecordStatus{State: g.Ending(at)})
-}
-
-func pendingStatus(state base.RecordState, p *core.Pending) base.GroupRecordStatus {
-	return base.GroupRecordStatus{State: state, Attempt: p.Failures + 1, Reason: p.Reason}
 }
 
 // findDeadLetter returns the record's dead letter with the highest delivery number, or the zero value.

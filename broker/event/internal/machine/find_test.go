@@ -90,8 +90,11 @@ func TestFind_ReadsOnlyTheBlockOfItsDeadLetter(t *testing.T) {
 		return f.blocks.Get(b)
 	})
 	f.saved = block.Must(machine.NewFile(100, broker.Options{MaxBytes: 1 << 20}, reader, codec.Latest, f.state))
-	assert.Equal(t, "unknown waiting", f.states(39, 41))
+	assert.Equal(t, "unknown", f.states(39, 40))
 	assert.Empty(t, read)
+	assert.Equal(t, "waiting", f.states(40, 41))
+	assert.Len(t, slices.Compact(read), 1, "only the record")
+	read = nil
 	assert.Equal(t, "dead_letter", f.states(22, 23))
 	assert.Len(t, slices.Compact(read), 1)
 }
@@ -410,7 +413,7 @@ func TestFind_ReadsOnlyTheBacklogOfItsKey(t *testing.T) {
 	f.settle(records[keys:], base.Reject)
 	f.call(protocol.Call{Op: "create_group", Group: "late"}, nil)
 	f.checkpoint()
-	backlogsRead := func(want string, id int) int {
+	blocksRead := func(want string, id int) int {
 		read := map[remote.Block]bool{}
 		reader := readerFunc(func(b remote.Block) (string, error) {
 			if content := f.blocks.blocks[b.Offset]; strings.Contains(content, "xxx") { // it has a payload
@@ -422,10 +425,11 @@ func TestFind_ReadsOnlyTheBacklogOfItsKey(t *testing.T) {
 		assert.Equal(t, want, f.states(id, id+1))
 		return len(read)
 	}
-	assert.Equal(t, 1, backlogsRead("waiting", 3*keys-1))
-	assert.Equal(t, 1, backlogsRead("dead_letter", 3*keys), "only the dead letter")
+	// One block is from the log, which has the content of the record and of its head.
+	assert.Equal(t, 2, blocksRead("waiting", 3*keys-1))
+	assert.Equal(t, 2, blocksRead("dead_letter", 3*keys), "no backlog, but the dead letter")
 	f.now += 2 * time.Hour.Milliseconds() // only the window keeps the id now
-	assert.Equal(t, 1, backlogsRead("waiting", 3*keys-1))
+	assert.Equal(t, 2, blocksRead("waiting", 3*keys-1))
 }
 
 // EX-55. The calls of earlier releases track nothing until a client of this level has joined the group.

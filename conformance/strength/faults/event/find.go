@@ -45,6 +45,15 @@ var findings = []fault{
 			}
 		})),
 	}, {
+		What: "find blames a back-off that has ended.",
+		Around: waitsFor("backoff", func(_ *group, found fields) bool {
+			head, _ := found["head"].(fields)
+			return found["waits_for"] == "turn" && head != nil && head["rests_until"] != int64(0)
+		}),
+	}, {
+		What:   "find blames the pause for a record whose handler runs.",
+		Around: waitsFor("pause", func(g *group, found fields) bool { return g.Paused && found["state"] == "running" }),
+	}, {
 		What: "Of several dead letters, find takes the one with the lowest delivery number.",
 		Around: findsIn(changesGroups(func(g *group) {
 			g.DeadLetters = slices.CompactFunc(slices.Clone(g.DeadLetters), func(a, b model.EventLetter) bool {
@@ -83,6 +92,18 @@ func hides(later, earlier string) fault {
 			return found
 		}, "find"),
 	}
+}
+
+// waitsFor makes find name this cause in the chosen groups.
+func waitsFor(cause string, isChosen func(g *group, found fields) bool) func(*model.Event) perform {
+	return faults.After(func(e *model.Event, c call, result any) any {
+		for _, found := range result.(fields)["groups"].([]any) {
+			if found := found.(fields); isChosen(placeOf(e, c).topic.Groups[found["name"].(string)], found) {
+				found["waits_for"] = cause
+			}
+		}
+		return result
+	}, "find")
 }
 
 // handlesIn marks all records as handled by the group after each call of the operation.

@@ -262,6 +262,42 @@ def read_topic_status(frame: ResultReader) -> TopicStatus:
     )
 
 
+class HeadStatus(Result):
+    """A HeadStatus describes the record that a group settles next, of one key or partition.
+    Times are like time.time(), and durations are seconds.
+
+    It is immutable and no tuple, so a later version may add attributes.
+    """
+
+    offset: int
+    """The record's offset."""
+    id: str
+    """The record's id; empty if it has none."""
+    attempt: int
+    """The number of its current or next attempt."""
+    reason: str
+    """The reason of its last failed attempt; empty if none was given."""
+    member: str
+    """The member that holds it; empty if it is not in flight."""
+    since: float | None
+    """When the member got it; None if it is not in flight, or if poll has returned it."""
+    rests_until: float | None
+    """When its back-off ends or has ended; None if it is in flight or has no back-off."""
+
+
+def read_head_status(frame: ResultReader) -> HeadStatus:
+    """Return the result in the frame."""
+    return HeadStatus._of(
+        offset=frame.number(),
+        id=frame.text(),
+        attempt=frame.number(),
+        reason=frame.text(),
+        member=frame.text(),
+        since=frame.number() / 1000 or None,
+        rests_until=frame.number() / 1000 or None,
+    )
+
+
 class GroupRecordStatus(Result):
     """A GroupRecordStatus says what has become of a record in one group.
 
@@ -294,6 +330,27 @@ class GroupRecordStatus(Result):
     with one exception: if a later record has taken a dead letter's id and is forgotten, the
     state is unknown, and the delivery, attempt and reason describe the outdated dead letter.
     """
+    waits_for: str = ""
+    """What keeps the record from being settled. It is empty unless the record is delayed,
+    waiting, running or retrying. A later version may add to these values:
+    - "handler": a member has it, and has not settled it
+    - "delay": it is not due
+    - "salvage": a damaged block holds it up
+    - "pause": the group is paused
+    - "worker": the group has no members
+    - "key": the head is another record of its key
+    - "partition": the head is another record of its partition
+    - "backoff": its back-off has not ended
+    - "room": it is due, but its partition is full
+    - "window": records of other keys fill the group's window
+    - "isolation": it or another record may have crashed a process, and must run apart
+    - "turn": it can run as soon as a member asks, and earlier records are taken
+    """
+    head: HeadStatus | None = None
+    """The record that must be settled first: the next record of the same key, or with order by
+    partition of the same partition. That may be the record itself. It is missing if the record
+    is delayed or settled, or if the group has yet to read a record of this key.
+    """
 
 
 def read_group_record_status(frame: ResultReader) -> GroupRecordStatus:
@@ -304,10 +361,12 @@ def read_group_record_status(frame: ResultReader) -> GroupRecordStatus:
         attempt=frame.number(),
         reason=frame.text(),
         delivery=frame.number(),
+        waits_for=frame.text(),
+        head=read_head_status(frame.frame()) if frame.number() else None,
     )
 
 
-class RecordStatus(Result):
+class RecordStatus(Result, Generic[Payload]):
     """A RecordStatus says what has become of the record with an id. It is the result of
     EventBroker.find. Times are like time.time(), and durations are seconds.
 
@@ -335,9 +394,13 @@ class RecordStatus(Result):
     """When the record is due; None if it is not delayed."""
     groups: list[GroupRecordStatus]
     """What has become of the record in each group, sorted by name."""
+    record: ConsumerRecord[Payload] | None = None
+    """The record, with 0 as its attempt and delivery. It is missing if the topic has deleted the
+    record, or if its block is damaged.
+    """
 
 
-def read_record_status(frame: ResultReader) -> RecordStatus:
+def read_record_status(frame: ResultReader) -> RecordStatus[Any]:
     """Return the result in the frame."""
     return RecordStatus._of(
         state=frame.text(),
@@ -345,6 +408,7 @@ def read_record_status(frame: ResultReader) -> RecordStatus:
         offset=frame.number(),
         due=frame.number() / 1000 or None,
         groups=[read_group_record_status(frame.frame()) for _ in range(frame.number())],
+        record=frame.record() if frame.number() else None,
     )
 
 

@@ -43,4 +43,32 @@ public sealed interface GroupRecordStatus permits Results.GroupRecordStatus {
      * delivery, attempt and reason describe the outdated dead letter.
      */
     long delivery();
+
+    /**
+     * Returns what keeps the record from being settled. It is empty unless the record is delayed, waiting, running or
+     * retrying. A later version may add to these values:
+     *
+     * <ul>
+     * <li>{@code "handler"}: a member has it, and has not settled it
+     * <li>{@code "delay"}: it is not due
+     * <li>{@code "salvage"}: a damaged block holds it up
+     * <li>{@code "pause"}: the group is paused
+     * <li>{@code "worker"}: the group has no members
+     * <li>{@code "key"}: the head is another record of its key
+     * <li>{@code "partition"}: the head is another record of its partition
+     * <li>{@code "backoff"}: its back-off has not ended
+     * <li>{@code "room"}: it is due, but its partition is full
+     * <li>{@code "window"}: records of other keys fill the group's window
+     * <li>{@code "isolation"}: it or another record may have crashed a process, and must run apart
+     * <li>{@code "turn"}: it can run as soon as a member asks, and earlier records are taken
+     * </ul>
+     */
+    String waitsFor();
+
+    /**
+     * Returns the record that must be settled first: the next record of the same key, or with order by partition of the
+     * same partition. That may be the record itself. It is missing if the record is delayed or settled, or if the group
+     * has yet to read a record of this key.
+     */
+    HeadStatus head();
 }

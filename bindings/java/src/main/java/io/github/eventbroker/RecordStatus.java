@@ -38,4 +38,10 @@ public sealed interface RecordStatus permits Results.RecordStatus {
 
     /** Returns what has become of the record in each group, sorted by name. */
     List<GroupRecordStatus> groups();
+
+    /**
+     * Returns the record, with 0 as its attempt and delivery. It is missing if the topic has deleted the record, or if
+     * its block is damaged.
+     */
+    ConsumerRecord record();
 }

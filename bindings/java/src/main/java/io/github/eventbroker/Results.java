@@ -147,12 +147,35 @@ final class Results {
                 frame.number());
     }
 
+    record HeadStatus(
+            long offset,
+            String id,
+            long attempt,
+            String reason,
+            String member,
+            Instant since,
+            Instant restsUntil)
+            implements io.github.eventbroker.HeadStatus {}
+
+    static HeadStatus readHeadStatus(ResultReader frame) {
+        return new HeadStatus(
+                frame.number(),
+                frame.string(),
+                frame.number(),
+                frame.string(),
+                frame.string(),
+                frame.timeOrNull(),
+                frame.timeOrNull());
+    }
+
     record GroupRecordStatus(
             String name,
             String state,
             int attempt,
             String reason,
-            long delivery)
+            long delivery,
+            String waitsFor,
+            io.github.eventbroker.HeadStatus head)
             implements io.github.eventbroker.GroupRecordStatus {}
 
     static GroupRecordStatus readGroupRecordStatus(ResultReader frame) {
@@ -161,7 +184,9 @@ final class Results {
                 frame.string(),
                 (int) frame.number(),
                 frame.string(),
-                frame.number());
+                frame.number(),
+                frame.string(),
+                frame.number() == 0 ? null : readHeadStatus(frame.frame()));
     }
 
     record RecordStatus(
@@ -169,7 +194,8 @@ final class Results {
             int partition,
             long offset,
             Instant due,
-            List<io.github.eventbroker.GroupRecordStatus> groups)
+            List<io.github.eventbroker.GroupRecordStatus> groups,
+            ConsumerRecord record)
             implements io.github.eventbroker.RecordStatus {}
 
     static RecordStatus readRecordStatus(ResultReader frame) {
@@ -178,7 +204,8 @@ final class Results {
                 (int) frame.number(),
                 frame.number(),
                 frame.timeOrNull(),
-                frame.list(() -> readGroupRecordStatus(frame.frame())));
+                frame.list(() -> readGroupRecordStatus(frame.frame())),
+                frame.number() == 0 ? null : frame.record());
     }
 
     record Problem(

@@ -23,16 +23,16 @@ class ResultReaderTest {
 
     @Test
     void skipsUnknownFieldsAndLeavesMissingOnesEmpty() {
-        byte[] longer = frame("a", "retrying", 2, "boom", 0, "unknown field", 9);
+        byte[] longer = frame("a", "retrying", 2, "boom", 0, "turn", 0, "unknown field", 9);
         byte[] shorter = frame("b", "handled");
-        byte[] bytes = frame("retrying", 1, 5, 0, 2, longer, shorter, 9);
+        byte[] bytes = frame("retrying", 1, 5, 0, 2, longer, shorter, 0, 9);
         try (Arena arena = Arena.ofConfined()) {
             var in = new FrameReader(arena.allocateFrom(JAVA_BYTE, bytes).address());
             List<GroupRecordStatus> groups = List.of(
-                    new Results.GroupRecordStatus("a", "retrying", 2, "boom", 0),
-                    new Results.GroupRecordStatus("b", "handled", 0, "", 0));
+                    new Results.GroupRecordStatus("a", "retrying", 2, "boom", 0, "turn", null),
+                    new Results.GroupRecordStatus("b", "handled", 0, "", 0, "", null));
             RecordStatus found = Results.readRecordStatus(new ResultReader(in, bytes.length));
-            assertEquals(new Results.RecordStatus("retrying", 1, 5, null, groups), found);
+            assertEquals(new Results.RecordStatus("retrying", 1, 5, null, groups, null), found);
         }
     }
 }
