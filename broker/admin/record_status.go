@@ -1,12 +1,14 @@
 package admin
 
 import (
+	"cmp"
+	"slices"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/event"
 )
 
-// A RecordStatus is an [event.RecordStatus] with its id.
+// A RecordStatus is an [event.RecordStatus] with its id, and with sentences for people.
 type RecordStatus struct {
 	ID        string              `json:"id"`
 	State     event.RecordState   `json:"state"`
@@ -14,6 +16,8 @@ type RecordStatus struct {
 	Offset    *int64              `json:"offset"`    // nil unless the record has entered its partition
 	Due       *time.Time          `json:"due"`
 	Groups    []GroupRecordStatus `json:"groups"`
+	Record    *Record             `json:"record"`         // nil if the record is unknown, deleted or damaged
+	Text      string              `json:"text,omitempty"` // why Record is nil
 }
 
 // A GroupRecordStatus is an [event.GroupRecordStatus].
@@ -23,14 +27,38 @@ type GroupRecordStatus struct {
 	Attempt  int               `json:"attempt,omitempty"`
 	Reason   string            `json:"reason,omitempty"`
 	Delivery int64             `json:"delivery,omitempty"`
+	WaitsFor event.WaitCause   `json:"waits_for,omitempty"`
+	Head     *Head             `json:"head,omitempty"`
+	// Text explains the state, unless that speaks for itself. It may contain the id and the reason of the head.
+	Text string `json:"text,omitempty"`
 }
 
-// Find is [event.Broker.Find] with a result for JSON.
+// A Head is an [event.HeadStatus].
+type Head struct {
+	Offset     int64      `json:"offset"`
+	ID         string     `json:"id,omitempty"`
+	Attempt    int        `json:"attempt"`
+	Reason     string     `json:"reason,omitempty"`
+	Member     string     `json:"member,omitempty"`
+	Since      *time.Time `json:"since,omitempty"`
+	RestsUntil *time.Time `json:"rests_until,omitempty"`
+}
+
+// Find is [event.Broker.Find] with a result for people and for JSON. The record is whole.
 func Find(b *event.Broker, topic, id string) (RecordStatus, error) {
 	found, err := b.Find(topic, id)
 	if err != nil {
 		return RecordStatus{}, err
 	}
+	status, err := b.Inspect(topic)
+	if err != nil {
+		return RecordStatus{}, err
+	}
+	return NewRecordStatus(id, found, new(NewTopic(topic, status)), 0), nil
+}
+
+// NewRecordStatus converts what [event.Broker.Find] has found in the topic. limit is as for [NewRecord].
+func NewRecordStatus(id string, found event.RecordStatus, t *Topic, limit int) RecordStatus {
 	s := RecordStatus{ID: id, State: found.State, Due: optional(found.Due), Groups: []GroupRecordStatus{}}
 	if found.Partition >= 0 {
 		s.Partition = &found.Partition
@@ -38,8 +66,35 @@ func Find(b *event.Broker, topic, id string) (RecordStatus, error) {
 	if found.Offset >= 0 {
 		s.Offset = &found.Offset
 	}
-	for _, g := range found.Groups {
-		s.Groups = append(s.Groups, GroupRecordStatus(g))
+	if found.Record != nil {
+		s.Record = new(NewRecord(*found.Record, limit))
+		s.Record.Due = s.Due
 	}
-	return s, nil
+	now := time.Now()
+	for _, g := range found.Groups {
+		inGroup := GroupRecordStatus{
+			Name: g.Name, State: g.State, Attempt: g.Attempt, Reason: g.Reason, Delivery: g.Delivery, WaitsFor: g.WaitsFor,
+		}
+		if h := g.Head; h != nil {
+			inGroup.Head = &Head{h.Offset, h.ID, h.Attempt, h.Reason, h.Member, optional(h.Since), optional(h.RestsUntil)}
+		}
+		var totals Group // stays empty if the group is newer than t
+		byName := func(other Group, name string) int { return cmp.Compare(other.Name, name) }
+		if i, exists := slices.BinarySearchFunc(t.Groups, g.Name, byName); exists {
+			totals = t.Groups[i]
+		}
+		inGroup.Text = s.explain(&inGroup, &totals, now)
+		s.Groups = append(s.Groups, inGroup)
+	}
+	s.Text = s.explainAbsence(t)
+	return s
 }
+
+// IsLate reports whether the group was added too late for a settled record. Any other group that has dropped the record
+// would have decided its state.
+func (s *RecordStatus) IsLate(g *GroupRecordStatus) bool {
+	return g.State == event.StateDropped && (s.State == event.StateHandled || s.State == event.StateUnknown)
+}
+
+// IsOutdated reports whether the group has a dead letter whose id a later record has taken.
+func (g *GroupRecordStatus) IsOutdated() bool { return g.State == event.StateUnknown && g.Delivery > 0 }

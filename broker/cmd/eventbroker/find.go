@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -16,13 +17,14 @@ import (
 func (a *app) findCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "find BROKER TOPIC ID",
-		Short: "show what has become of the record with an id",
-		Long: `find shows the state of the record with this ID in each group, and the commands
-that repair it. It finds a record while the topic remembers the id, and a dead
-letter as long as that exists. Put -- before an ID that begins with -.
+		Short: "show the record with an id, and what it waits for",
+		Long: `find shows the whole record with this ID. For each group, it shows the record's
+state, what the record waits for, and the commands that help. It finds a record
+while the topic remembers the id, and a dead letter as long as that exists.
+Put -- before an ID that begins with -.
 
   delayed      it has not entered its partition
-  waiting      it waits for a worker, or behind an earlier record
+  waiting      it has had no attempt
   running      it is in flight: a member has it
   retrying     it has failed, and gets another attempt
   dead_letter  it was rejected, or its last attempt has failed
@@ -32,7 +34,8 @@ letter as long as that exists. Put -- before an ID that begins with -.
                forgotten the id, or has lost track in a copy or a salvage
 
 A group that was added too late for the record has it as dropped. A dead letter
-is outdated if a later record has taken its id.`,
+is outdated if a later record has taken its id. Control characters appear as
+escapes, and a record that is not UTF-8 in base64.`,
 		Example: `  eventbroker find orders.db orders order-17
   eventbroker find orders.db orders order-17 --json   for a script`,
 		GroupID:           groupInspect,
@@ -45,7 +48,7 @@ is outdated if a later record has taken its id.`,
 			return a.withTarget(cmd.Context(), args[:2], func(t *target) error {
 				found, err := admin.Find(t.Broker, t.topic, args[2])
 				if err == nil {
-					a.report(found, "%s", a.describeFound(t, found))
+					a.report(found, "%s", a.describeWhole(t, &found))
 				}
 				return err
 			})
@@ -53,12 +56,34 @@ is outdated if a later record has taken its id.`,
 	}
 }
 
-// describeFound returns a line about the record, and a line for each group with its commands. If the target has a
-// group, it leaves out the other groups.
+// describeWhole returns the record, and then its state in each group, so that a long payload hides no state.
+func (a *app) describeWhole(t *target, s *admin.RecordStatus) string {
+	lines := []string{describePlace(s)}
+	switch {
+	case s.Record != nil:
+		now := time.Now()
+		if sent := s.Record.Time; sent != nil {
+			lines = append(lines, field("sent", admin.Age(now.Sub(*sent))+" ago, at "+sent.Format(time.RFC3339)))
+		}
+		content := *s.Record
+		content.ID = "" // the first line has it
+		lines = slices.AppendSeq(lines, strings.FieldsFuncSeq(details(&content, now), func(r rune) bool { return r == '\n' }))
+	case s.Partition != nil:
+		lines = append(lines, "    "+s.Text)
+	case t.status.History.Records > 0:
+		lines = append(lines, field("history", a.commandLine("peek", t.home, t.names(), "--limit", "0", "--full")))
+	}
+	return strings.Join(append(lines, a.describeStates(t, s)...), "\n")
+}
+
+// describeFound is describeWhole without the content of the record.
 func (a *app) describeFound(t *target, s admin.RecordStatus) string {
+	return strings.Join(append([]string{describePlace(&s)}, a.describeStates(t, &s)...), "\n")
+}
+
+func describePlace(s *admin.RecordStatus) string {
 	if s.Partition == nil {
-		return fmt.Sprintf("The id %q is unknown: it was never sent to %s, or the topic no longer knows its record.",
-			s.ID, t.topic)
+		return fmt.Sprintf("The id %q is unknown. %s", s.ID, s.Text)
 	}
 	place := fmt.Sprintf("was cancelled before it entered partition %d", *s.Partition)
 	if s.Offset != nil {
@@ -66,18 +91,30 @@ func (a *app) describeFound(t *target, s admin.RecordStatus) string {
 	} else if s.State == event.StateDelayed && s.Due != nil {
 		place = fmt.Sprintf("is %s, in partition %d", dueTime(*s.Due, time.Now()), *s.Partition)
 	}
-	lines := []string{fmt.Sprintf("The record with the id %q %s.", s.ID, place)}
-	lines = append(lines, commandFields(a.suggestForDelayed(t, s))...)
+	return fmt.Sprintf("The record with the id %q %s.", s.ID, place)
+}
+
+// describeStates returns the lines for each group, with its commands. If the target has a group, it leaves out the
+// other groups.
+func (a *app) describeStates(t *target, s *admin.RecordStatus) []string {
+	if s.Partition == nil {
+		return nil
+	}
+	lines := commandFields(a.suggestForDelayed(t, s))
 	if len(s.Groups) == 0 {
 		lines = append(lines, "  The topic has no group.")
 	}
 	for _, g := range s.Groups {
-		if t.group == "" || g.Name == t.group {
-			lines = append(lines, "  "+describeGroupState(s, g))
-			lines = append(lines, commandFields(a.suggestForRecord(t, s, g))...)
+		if t.group != "" && g.Name != t.group {
+			continue
 		}
+		lines = append(lines, "  "+describeGroupState(&g))
+		if g.Text != "" {
+			lines = append(lines, "    "+admin.Printable(g.Text))
+		}
+		lines = append(lines, commandFields(slices.Concat(a.suggestForWait(t, s, &g), a.suggestForRecord(t, s, &g)))...)
 	}
-	return strings.Join(lines, "\n")
+	return lines
 }
 
 // commandFields returns a line for each command.
@@ -89,7 +126,7 @@ func commandFields(commands []suggestion) (lines []string) {
 }
 
 // suggestForDelayed returns the commands for a delayed record, which change it for all groups.
-func (a *app) suggestForDelayed(t *target, s admin.RecordStatus) (commands []suggestion) {
+func (a *app) suggestForDelayed(t *target, s *admin.RecordStatus) (commands []suggestion) {
 	if s.State != event.StateDelayed || !fitsCommandLine(s.ID) {
 		return nil
 	}
@@ -100,23 +137,8 @@ func (a *app) suggestForDelayed(t *target, s admin.RecordStatus) (commands []sug
 	return append(commands, suggestion{"cancel", a.commandLine("cancel", t.home, names)})
 }
 
-// isLate reports whether the group was added too late for a settled record. Any other group that has dropped the record
-// would have decided its state.
-func isLate(s admin.RecordStatus, g admin.GroupRecordStatus) bool {
-	return g.State == event.StateDropped && (s.State == event.StateHandled || s.State == event.StateUnknown)
-}
-
-func isOutdated(g admin.GroupRecordStatus) bool {
-	return g.State == event.StateUnknown && g.Delivery > 0
-}
-
-func describeGroupState(s admin.RecordStatus, g admin.GroupRecordStatus) string {
+func describeGroupState(g *admin.GroupRecordStatus) string {
 	text := fmt.Sprintf("%s: %s", g.Name, g.State)
-	if isLate(s, g) {
-		text += ", because the group was added later"
-	} else if isOutdated(g) {
-		text += "; a later record took the id of this outdated dead letter"
-	}
 	if failed := failedAttempts(g.Attempt, g.Delivery > 0); failed > 0 {
 		text += ", " + figure.Count(failed, "failed attempt")
 	}
@@ -126,11 +148,33 @@ func describeGroupState(s admin.RecordStatus, g admin.GroupRecordStatus) string 
 	return text
 }
 
+// suggestForWait returns the commands that show or end what the record waits for in the group.
+func (a *app) suggestForWait(t *target, s *admin.RecordStatus, g *admin.GroupRecordStatus) []suggestion {
+	names := []string{t.topic, g.Name}
+	switch g.WaitsFor {
+	case event.WaitPause:
+		return []suggestion{{"resume", a.commandLine("resume", t.home, names)}}
+	case event.WaitSalvage:
+		return []suggestion{{"see more", a.commandLine("check", t.home, nil)}}
+	case event.WaitKey, event.WaitPartition:
+		if id := g.Head.ID; id != "" && id != s.ID && fitsCommandLine(id) {
+			return []suggestion{{"see more", a.commandLine("find", t.home, []string{t.topic, id})}}
+		}
+		fallthrough
+	case event.WaitWindow, event.WaitTurn:
+		return []suggestion{{"see more", a.commandLine("peek", t.home, names, "--pending")}}
+	case event.WaitRoom, event.WaitIsolation:
+		return []suggestion{{"see more", a.commandLine("status", t.home, nil)}}
+	default:
+		return nil
+	}
+}
+
 // suggestForRecord returns the commands that repair the record in the group.
-func (a *app) suggestForRecord(t *target, s admin.RecordStatus, g admin.GroupRecordStatus) []suggestion {
+func (a *app) suggestForRecord(t *target, s *admin.RecordStatus, g *admin.GroupRecordStatus) []suggestion {
 	names := []string{t.topic, g.Name}
 	switch {
-	case isOutdated(g):
+	case g.IsOutdated():
 		return []suggestion{{"delete", a.commandLine("discard", t.home, names, "--number", fmt.Sprint(g.Delivery))}}
 	case g.State == event.StateDeadLetter:
 		return a.suggestForLetter(t.home, names, g.Delivery)
@@ -140,7 +184,7 @@ func (a *app) suggestForRecord(t *target, s admin.RecordStatus, g admin.GroupRec
 			{"reject", a.commandLine("reject", t.home, names, place...)},
 			{"try now", a.commandLine("retry", t.home, names, place...)},
 		}
-	case g.State == event.StateDropped && !isLate(s, g):
+	case g.State == event.StateDropped && !s.IsLate(g):
 		return []suggestion{{"forget id", a.forgetLine(t, s.ID)}}
 	default:
 		return nil

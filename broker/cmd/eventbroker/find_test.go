@@ -1,6 +1,8 @@
 package main
 
 import (
+	"encoding/json"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -19,25 +21,35 @@ func TestFind(t *testing.T) {
 	f.settle("mail", event.Retry, "no such\naddress")
 	f.settle("shipping", event.Ack, "")
 	f.moveGroup("report", 0, 1)
+	sent := regexp.MustCompile(`\d+ s ago, at \S+`)
 	assert.Equal(t, `The record with the id "a" has partition 0, offset 0.
+    sent:      TIME
+    key:       a
+    payload:   a
   audit: waiting
+    It waits for a worker, because the group has no members.
   billing: dead_letter, 1 failed attempt, reason: declined
     try again: eventbroker redeliver orders.db orders billing --number 1
     delete:    eventbroker discard orders.db orders billing --number 1
   mail: retrying, 1 failed attempt, reason: no such\naddress
+    It waits for a free worker. The group has 1 member, 1 unsettled record, and 0 in flight.
+    see more:  eventbroker peek orders.db orders mail --pending
     reject:    eventbroker reject orders.db orders mail --partition 0 --offset 0
     try now:   eventbroker retry orders.db orders mail --partition 0 --offset 0
   report: dropped
     forget id: eventbroker forget orders.db orders a
   shipping: handled
-`, ok(t, f.on("find", "a")...))
+`, sent.ReplaceAllString(ok(t, f.on("find", "a")...), "TIME"))
 	assert.Contains(t, ok(t, f.on("find", "a", "--json")...),
 		`{"id":"a","state":"dead_letter","partition":0,"offset":0,"due":null,"groups":[{"name":"audit","state":`+
-			`"waiting"},{"name":"billing","state":"dead_letter","attempt":1,"reason":"declined","delivery":1},`)
+			`"waiting","waits_for":"worker","head":{"offset":0,"id":"a","attempt":1},"text":"It waits for a worker, `+
+			`because the group has no members."},`+
+			`{"name":"billing","state":"dead_letter","attempt":1,"reason":"declined","delivery":1},`)
 
 	f.delay(time.Now().Add(150*time.Minute), "b")
 	delayed := ok(t, f.on("find", "b")...)
-	assert.Regexp(t, `"b" is due at \S+ \(in 2 h\), in partition 0.\n.*\n.*\n  audit: delayed\n`, delayed)
+	assert.Regexp(t, `"b" is due at \S+ \(in 2 h\), in partition 0.\n`, delayed)
+	assert.Contains(t, delayed, "  audit: delayed\n    It waits until it is due, in 2 h.\n")
 	ok(t, append(paste(t, delayed, "end-delay"), "--yes")...)
 	assert.NotContains(t, ok(t, f.on("find", "b")...), "end-delay")
 	ok(t, append(paste(t, delayed, "cancel"), "--yes")...)
@@ -54,15 +66,80 @@ func TestFind_InvitesNoRepairOfAHandledRecord(t *testing.T) {
 	f.settle("billing", event.Ack, "")
 	ok(t, f.on("create", "shipping", "--order", "partition")...)
 	assert.Equal(t, `The record with the id "a" has partition 0, offset 1.
+    The topic no longer has its content, because it keeps no history.
   billing: handled
-  shipping: dropped, because the group was added later
+  shipping: dropped
+    The group was added too late to get it.
 `, ok(t, f.on("find", "a")...))
 	ok(t, f.on("forget", "a", "--yes")...)
-	assert.Equal(t, `The record with the id "a" has partition 0, offset 0.
-  billing: unknown; a later record took the id of this outdated dead letter, 1 failed attempt, reason: declined
+	assert.Contains(t, ok(t, f.on("find", "a")...), `
+  billing: unknown, 1 failed attempt, reason: declined
+    A later record took the id of this outdated dead letter.
     delete:    eventbroker discard orders.db orders billing --number 1
   shipping: unknown
-`, ok(t, f.on("find", "a")...))
+`)
+}
+
+func TestFind_ShowsTheWholeRecord(t *testing.T) {
+	f := newFixture(t, 1, "billing")
+	payload := strings.Repeat("x", 1_000_000) + "\x1b\nend"
+	o := event.SendOptions{ID: "a", Key: "ann", Headers: []event.Header{{Name: "from", Value: "shop"}}}
+	_, err := f.Send(t.Context(), "orders", payload, o)
+	require.NoError(t, err)
+	shown := "    key:       ann\n    header:    from=shop\n    payload:   " + payload[:1_000_000] + `\x1b\nend` + "\n"
+	assert.Positive(t, strings.Index(ok(t, f.on("find", "a")...), shown))
+
+	var found admin.RecordStatus
+	require.NoError(t, json.Unmarshal([]byte(ok(t, f.on("find", "a", "--json")...)), &found))
+	assert.Zero(t, strings.Compare(payload, found.Record.Payload))
+	assert.NotContains(t, run(t, f.on("send", "again", "--id", "a")...).err, "xxx", "a hint stays short")
+}
+
+func TestFind_SaysWhyARecordIsLate(t *testing.T) {
+	f := newFixture(t, 1).withShortHome()
+	ok(t, f.on("create", "billing", "--order", "key")...)
+	for _, id := range []string{"first", "late"} {
+		_, err := f.Send(t.Context(), "orders", "x", event.SendOptions{ID: id, Key: "ann"})
+		require.NoError(t, err)
+	}
+	why := func(id string) string {
+		_, text, _ := strings.Cut(ok(t, f.on("find", id)...), "  billing: ")
+		return text
+	}
+	first := f.take("billing")
+	assert.Equal(t, "running\n    It has been in a handler of billing-1 for 3 h.\n", why("first"))
+	const behind = `waiting
+    It waits behind the record "first" at offset 0, which has the same key. That record `
+	const seeFirst = "\n    see more:  eventbroker find orders.db orders first\n"
+	assert.Equal(t, behind+"has been in a handler of billing-1 for 3 h."+seeFirst, why("late"))
+
+	retry := first.Settle(event.Retry)
+	retry.Rest = 150 * time.Minute
+	_, err := f.SettleWith("orders", "billing", "billing-1", retry, "no\nbank", time.Now())
+	require.NoError(t, err)
+	assert.Contains(t, why("first"), "\n    It waits for the end of its back-off, in 2 h.\n")
+	assert.Equal(t, behind+`is in a back-off, which ends in 2 h. It has 1 failed attempt, reason: no\nbank`+seeFirst,
+		why("late"))
+
+	ok(t, f.on("pause", "billing")...)
+	paused := why("late")
+	assert.Regexp(t, `It waits because the group has been paused for \d+ s.`, paused)
+	ok(t, paste(t, paused, "resume")...)
+	ok(t, f.on("retry", "billing")...)
+	assert.Equal(t, behind+"waits for a free worker. The group has 1 member, 2 unsettled records, and 0 in flight. "+
+		`It has 1 failed attempt, reason: no\nbank`+seeFirst, why("late"))
+}
+
+func TestFind_SaysThatTheHistoryMayHaveAForgottenID(t *testing.T) {
+	f := newFixture(t, 1, "billing").withShortHome()
+	ok(t, f.on("retain", "--for", "1d")...)
+	f.sendJobs("a")
+	f.settle("billing", event.Ack, "")
+	assert.Contains(t, ok(t, f.on("find", "a")...), "payload:   a\n  billing: handled\n")
+	ok(t, f.on("forget", "a", "--yes")...)
+	unknown := ok(t, f.on("find", "a")...)
+	assert.Contains(t, unknown, "remembers an id for 60 min, and while its record is unsettled. The history may still")
+	assert.Contains(t, ok(t, paste(t, unknown, "peek")...), "id:        a\n")
 }
 
 func TestForget(t *testing.T) {
@@ -129,7 +206,7 @@ func TestSend_TheLatestCounts(t *testing.T) {
 	assert.Equal(t, result{out: "Sent 1 record to orders, delayed by 1h0m0s.\n"},
 		run(t, f.on("send", "v2", "--id", "a", "--latest", "--delay", "1h")...))
 	r = run(t, f.on("send", "v3", "--id", "a")...)
-	assert.Contains(t, r.err, "billing: delayed\nTo replace it, use send --latest.\n")
+	assert.Regexp(t, "billing: delayed\n.*due.*\nTo replace it, use send --latest.\n", r.err)
 	assert.NotContains(t, r.err, "forget")
 	assert.Equal(t, result{out: "Sent 1 record to orders: partition 0, offset 1.\n"},
 		run(t, f.on("send", "v3", "--id", "a", "--latest")...))
@@ -144,7 +221,7 @@ func TestSend_TheLatestCounts(t *testing.T) {
 func TestSuggestionsNameNoOtherID(t *testing.T) {
 	orders := &target{home: home{shown: "orders.db"}, topic: "orders"}
 	assert.Equal(t, "eventbroker forget orders.db orders ID", (&app{}).forgetLine(orders, "a\x00b"))
-	assert.Empty(t, (&app{}).suggestForDelayed(orders, admin.RecordStatus{ID: "a\x00b", State: event.StateDelayed}))
+	assert.Empty(t, (&app{}).suggestForDelayed(orders, &admin.RecordStatus{ID: "a\x00b", State: event.StateDelayed}))
 	assert.Equal(t, "eventbroker forget -- orders.db orders "+shellWord("-a; b"), (&app{}).forgetLine(orders, "-a; b"))
 }
 
