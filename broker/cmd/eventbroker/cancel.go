@@ -24,9 +24,11 @@ func (a *app) cancelCommand() *cobra.Command {
 		Long: `cancel deletes the delayed records with these IDs, and asks first. The topic then
 forgets these ids, unless you add --keep-id. If no delayed record has an ID, for
 example because the record has entered its partition, cancel deletes the others,
-names that ID, and exits with 1. Put -- before an ID that begins with -.`,
+names that ID, and exits with 1.
+
+` + idsHelp,
 		Example: `  eventbroker cancel orders.db reminders call-17
-  eventbroker cancel orders.db reminders call-17 call-23 --keep-id --yes`,
+  eventbroker cancel orders.db reminders --keep-id --yes -- call-17 call-23`,
 		GroupID:           groupRepair,
 		Args:              arguments,
 		ValidArgsFunction: a.complete,
@@ -46,6 +48,10 @@ names that ID, and exits with 1. Put -- before an ID that begins with -.`,
 }
 
 func (a *app) cancel(ctx context.Context, t *target, ids []string, keepID bool) error {
+	if keepID && t.status.IDWindow == 0 {
+		return usagef("the id window of %s is 0s, so it keeps no id; leave out --keep-id, or see create --id-window",
+			t.topic)
+	}
 	err := a.confirm(ctx, fmt.Sprintf("This deletes up to %s of %s, with %s.",
 		figure.Count(len(ids), "delayed record"), t.topic, describeIDs(ids)))
 	if err != nil {
@@ -57,11 +63,7 @@ func (a *app) cancel(ctx context.Context, t *target, ids []string, keepID bool) 
 	}
 	cancelled, others, err := change.applyTo(ctx, t.topic, ids)
 	a.report(cancelResult{cancelled, others}, "Cancelled %s.", figure.Count(len(cancelled), "delayed record"))
-	switch {
-	case !keepID || len(cancelled) == 0:
-	case t.status.IDWindow == 0:
-		a.warn("the id window of %s is 0s, so it keeps no id; see create --id-window", t.topic)
-	default:
+	if keepID && len(cancelled) > 0 {
 		a.printResendHint(t, cancelled...)
 	}
 	if len(others) > 0 {

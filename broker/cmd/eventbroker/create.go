@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
@@ -27,6 +28,7 @@ type createFlags struct {
 	capacity   int
 	limits     broker.Options
 	given      func(flag string) bool
+	hasAny     bool // whether any of these flags is given
 }
 
 // A createPlan is what create has read from its arguments, and has found in the broker.
@@ -48,7 +50,8 @@ func (a *app) createCommand() *cobra.Command {
 		Long: `create makes all that is missing, as a program does with "at" and "create": the broker,
 the topic, and groups that are ordered by key. A missing broker or topic needs a GROUP
 or --partitions. A new group needs --order if you give --partitions, or if the topic has
-a group that is ordered by partition.
+a group that is ordered by partition. Put the names before the flags. But several
+groups come last, after --.
 
 What exists already stays as it is, except that --id-window, --retain and
 --retain-bytes also change an existing topic. It asks before the topic forgets ids or
@@ -60,7 +63,8 @@ so create every group before you send. A new group begins at the first record th
 group has not settled, unless --start says otherwise.
 
 ` + timeHelp,
-		Example: `  eventbroker create orders.db orders billing shipping
+		Example: `  eventbroker create orders.db orders billing
+  eventbroker create orders.db orders -- billing shipping
   eventbroker create orders.db audit archive --order partition --partitions 8
   eventbroker create orders.db orders --id-window 24h --retain 7d --retain-bytes 10GB
   eventbroker create orders.db orders report --start yesterday`,
@@ -73,6 +77,7 @@ group has not settled, unless --start says otherwise.
 				return err
 			}
 			f.address = args[0]
+			cmd.LocalFlags().VisitAll(func(flag *pflag.Flag) { f.hasAny = f.hasAny || flag.Changed })
 			return a.create(cmd.Context(), h, &f, args[1], args[2:])
 		},
 	}
@@ -106,9 +111,6 @@ func (a *app) create(ctx context.Context, h home, f *createFlags, topic string, 
 		return err
 	}
 	if f.given("start") {
-		if len(groups) == 0 {
-			return usagef("--start needs a GROUP")
-		}
 		start, err := a.readStart("--start", f.start, "oldest, end")
 		if err != nil {
 			return err
@@ -131,11 +133,13 @@ func (a *app) create(ctx context.Context, h home, f *createFlags, topic string, 
 	if err := plan.checkOrder(f); err != nil {
 		return err
 	}
+	if !plan.isMissing && plan.start != nil && plan.firstNewGroup() != "" {
+		if err := a.checkStart(existing, "--start", *plan.start, nil); err != nil {
+			return err
+		}
+	}
 	if err := a.confirmCreate(ctx, h, b.Options(), f, &plan); err != nil {
 		return err
-	}
-	if !plan.isMissing && plan.start != nil {
-		a.warnOfGap(existing, *plan.start)
 	}
 	return a.createMissing(b, f, &plan)
 }
@@ -143,6 +147,11 @@ func (a *app) create(ctx context.Context, h home, f *createFlags, topic string, 
 // readFlags validates the flags that need neither the broker nor the clock.
 func (p *createPlan) readFlags(f *createFlags) error {
 	p.order = event.Order(strings.ToLower(strings.TrimSpace(f.order)))
+	for _, flag := range []string{"order", "start"} {
+		if f.given(flag) && len(p.groups) == 0 {
+			return usagef("--%s needs a GROUP", flag)
+		}
+	}
 	if f.given("order") && p.order != event.ByPartition && p.order != event.ByKey {
 		return usagef("--order must be partition or key")
 	}
@@ -159,20 +168,37 @@ func (p *createPlan) mayCreateTopic(f *createFlags) bool {
 	return len(p.groups) > 0 || f.given("partitions")
 }
 
-// checkOrder refuses a new group without --order where order by key may surprise, because only order by partition
-// needs several partitions, and the order of a group cannot be changed.
-func (p *createPlan) checkOrder(f *createFlags) error {
+// firstNewGroup returns "" if the topic has all groups.
+func (p *createPlan) firstNewGroup() string {
 	existing := groupNames(p.status)
-	firstNew := slices.IndexFunc(p.groups, func(group string) bool { return !slices.Contains(existing, group) })
+	for _, group := range p.groups {
+		if !slices.Contains(existing, group) {
+			return group
+		}
+	}
+	return ""
+}
+
+// checkOrder refuses a new group without --order where order by key may surprise, because only order by partition
+// needs several partitions, and the order of a group cannot be changed. It also refuses another --order for an
+// existing group, which the broker would notice only after the other changes.
+func (p *createPlan) checkOrder(f *createFlags) error {
+	for _, g := range p.status.Groups {
+		if p.order != "" && p.order != g.Order && slices.Contains(p.groups, g.Name) {
+			return usagef("the group %s is ordered by %s, and its order cannot be changed; nothing was changed", g.Name,
+				g.Order)
+		}
+	}
+	group := p.firstNewGroup()
 	other := slices.IndexFunc(p.status.Groups, func(g event.GroupStatus) bool { return g.Order == event.ByPartition })
 	const needsOrder = "the new group %s needs --order partition or --order key, because %s; nothing was created"
 	switch {
-	case p.order != "" || firstNew < 0:
+	case p.order != "" || group == "":
 		return nil
 	case f.given("partitions"):
-		return usagef(needsOrder, p.groups[firstNew], "--partitions is given")
+		return usagef(needsOrder, group, "--partitions is given")
 	case other >= 0:
-		return usagef(needsOrder, p.groups[firstNew], "the group "+existing[other]+" is ordered by partition")
+		return usagef(needsOrder, group, "the group "+p.status.Groups[other].Name+" is ordered by partition")
 	}
 	return nil
 }
@@ -188,6 +214,8 @@ func (p *createPlan) findTopic(b *event.Broker, h home, f *createFlags) (*target
 		return nil, nil
 	case err != nil:
 		return nil, err
+	case len(p.groups) == 0 && !f.hasAny: // perhaps an empty variable
+		return nil, usagef("GROUP is missing; the topic %s exists already", p.topic)
 	case f.given("partitions") && f.partitions != t.status.Partitions:
 		return nil, usagef("%s exists with %s; to change that, see eventbroker copy --partitions", p.topic,
 			figure.Count(t.status.Partitions, "partition"))
@@ -234,10 +262,6 @@ func (a *app) createMissing(b *event.Broker, f *createFlags, plan *createPlan) e
 	}
 	if err == nil {
 		a.report(c.result, "%s", c.text())
-	}
-	// The warnings also hold after a failure, because the groups before the failed one stay.
-	for _, warning := range c.warnings {
-		a.warn("%s", warning)
 	}
 	return err
 }

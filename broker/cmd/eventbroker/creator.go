@@ -15,9 +15,8 @@ type creator struct {
 	flags  *createFlags
 	plan   *createPlan
 
-	result   map[string]any // for --json
-	lines    []string       // the same for people
-	warnings []string       // they follow the result
+	result map[string]any // for --json
+	lines  []string       // the same for people
 }
 
 // A creation says whether create has made a topic or a group, or has found it.
@@ -69,7 +68,7 @@ func (c *creator) createTopic() (err error) {
 // createGroups creates the missing groups. It must follow createTopic, because a late start settles records, which
 // only the new retention may keep.
 func (c *creator) createGroups() (err error) {
-	f, plan := c.flags, c.plan
+	plan := c.plan
 	groups := []creation{} // not nil, which would be null in JSON
 	for _, group := range plan.groups {
 		var created bool
@@ -82,16 +81,13 @@ func (c *creator) createGroups() (err error) {
 			return fmt.Errorf("group %s: %w\n%s", group, err, c.text())
 		}
 		groups = append(groups, c.describe("group", group, created))
-		if !created && plan.start != nil {
-			c.warn("--start has not moved %s, because the group exists; see eventbroker seek", group)
+		if !created && plan.start != nil { // no error, so that a script can repeat its line
+			c.lines = append(c.lines, "It stays where it is; to move it, see eventbroker seek.")
 		}
 	}
 	c.result["groups"] = groups
 	if s := plan.start; s != nil && *s != event.Oldest && *s != event.End {
 		c.result["time"] = time.UnixMilli(int64(*s)).UTC()
-	}
-	if f.given("order") && len(groups) == 0 {
-		c.warn("--order has had no effect, because an order belongs to a group, and no GROUP is given")
 	}
 	return nil
 }
@@ -104,10 +100,6 @@ func (c *creator) describe(noun, name string, created bool) creation {
 	}
 	c.lines = append(c.lines, fmt.Sprintf(format, noun, name))
 	return creation{name, created}
-}
-
-func (c *creator) warn(format string, args ...any) {
-	c.warnings = append(c.warnings, fmt.Sprintf(format, args...))
 }
 
 func (c *creator) text() string { return strings.Join(c.lines, "\n") }

@@ -36,8 +36,6 @@ that is, and asks. If more has arrived by the time you answer, it deletes nothin
 	_ = cmd.RegisterFlagCompletionFunc("group", a.completeName)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		switch hasGroup := flags.Changed("group"); {
-		case hasGroup && *group == "":
-			return usagef("--group is empty; nothing was changed")
 		case hasGroup && *wholeTopic:
 			return usagef("--whole-topic excludes --group")
 		case hasGroup:

@@ -24,7 +24,9 @@ func (a *app) endDelayCommand() *cobra.Command {
 		Long: `end-delay makes the delayed records with these IDs due now, or with --all every
 delayed record of the topic, in their order. It asks first. If no record with an ID
 waits for its time, end-delay changes the others, names that ID, and exits with 1.
-Put -- before an ID that begins with -. For records in a back-off, see retry.`,
+For records in a back-off, see retry.
+
+` + idsHelp,
 		Example: `  eventbroker end-delay orders.db reminders call-17
   eventbroker end-delay orders.db reminders --all`,
 		GroupID:           groupRepair,

@@ -22,8 +22,9 @@ func (a *app) forgetCommand() *cobra.Command {
 		Short: "forget ids, so that records can be sent with them again",
 		Long: `forget makes the topic stop remembering these IDs, and asks first. The next send
 with such an id is no duplicate, so every group gets its record. The earlier record
-stays as it is. An unknown ID is no error. For the id of a delayed
-record, use cancel. Put -- before an ID that begins with -.`,
+stays as it is. An unknown ID is no error. For the id of a delayed record, use cancel.
+
+` + idsHelp,
 		Example:           `  eventbroker forget orders.db exports export-17`,
 		GroupID:           groupRepair,
 		Args:              arguments,

@@ -12,12 +12,11 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event"
 )
 
+const idsHelp = `Put -- before several IDs, or before one that begins with -. All flags come before it.`
+
 // checkID validates an id on the command line.
 func checkID(id string) error {
-	switch {
-	case id == "": // perhaps a variable of the shell that is not set
-		return usagef("an ID is empty; nothing was changed")
-	case len(id) > event.MaxID || !utf8.ValidString(id):
+	if len(id) > event.MaxID || !utf8.ValidString(id) {
 		return usagef("%.40q is no ID, because an id is UTF-8 of at most %d bytes; nothing was changed", id,
 			event.MaxID)
 	}

@@ -118,7 +118,7 @@ func (a *app) execute(ctx context.Context, args []string) int {
 		return exitClosedPipe
 	}
 	if !started || errors.As(err, new(*nameError)) { // half a value may be the cause
-		err = errors.Join(err, checkValuesAreWhole(cmd, args))
+		err = errors.Join(err, adviseQuotes(cmd, args))
 	}
 	message := address.WithoutPasswords(err.Error(), args)
 	message = strings.ReplaceAll(message, "\t", "  ") // cobra indents with tabs

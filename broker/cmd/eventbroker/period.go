@@ -88,6 +88,8 @@ func (a *app) warnOfLostPast(t *target, p *period) (err error) {
 	if t.status, err = t.Inspect(t.topic); err != nil {
 		return err
 	}
-	a.warnOfGap(t, max(event.StartAt(p.since), event.Oldest+1)) // Oldest asks only for what is kept
+	if gap := t.describeGap(max(event.StartAt(p.since), event.Oldest+1)); gap != "" { // Oldest asks for what is kept
+		a.warn("%s", gap)
+	}
 	return nil
 }

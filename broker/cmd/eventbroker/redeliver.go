@@ -100,8 +100,6 @@ func (a *app) withDeadLetters(
 		switch takesAll := len(*named) == 0 && *reason == ""; {
 		case flags.Changed("reason") && strings.Trim(*reason, " ") == "": // perhaps empty variables of the shell
 			return usagef("--reason is empty; to take all dead letters, write --all instead")
-		case slices.Contains(*named, ""):
-			return usagef("--number is empty; nothing was changed")
 		case *all && !takesAll:
 			return usagef("--all excludes --number and --reason")
 		case !*all && takesAll:

@@ -104,22 +104,22 @@ Exit codes: 0 done, 1 failed or not confirmed, 2 wrong argument or name,
 	cmdline.UseReaders(flags)
 	for _, cmd := range root.Commands() {
 		cmdline.UseReaders(cmd.Flags())
-		cmdline.RefuseLists(cmd.Flags(), "partition", "reason", "key", "key-field", "id", "id-field", "file", "group")
-		if cmd.Name() == "retry" || cmd.Name() == "reject" {
-			cmdline.RefuseLists(cmd.Flags(), "offset")
-		}
 		cmd.SuggestFor = strings.Fields(otherNames[cmd.Name()])
 	}
 	root.SetFlagErrorFunc(explainFlag)
 	return root
 }
 
+// checkGlobalFlags validates the flags of all commands, and TZ.
 func (a *app) checkGlobalFlags() error {
 	switch {
 	case a.timeout <= 0:
 		return usagef("--timeout must be more than 0")
 	case (a.security.Certificate == "") != (a.security.Key == ""):
 		return usagef("--certificate and --certificate-key need each other")
+	}
+	if err := cmdline.CheckZone(); err != nil {
+		return usageError{err}
 	}
 	return nil
 }

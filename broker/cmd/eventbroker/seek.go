@@ -29,6 +29,7 @@ func (a *app) seekCommand() *cobra.Command {
 group will skip or get again, and asks. A skipped record does not become a dead
 letter. Delayed records and redelivered dead letters are never skipped. You can go
 back only to records that the topic keeps in its history, or for another group.
+So seek refuses a time before all of them if earlier records are gone.
 For one record that keeps failing, use reject: in a group that is ordered by key,
 a seek also skips or repeats the records of other keys.
 
@@ -101,7 +102,7 @@ func (a *app) readSeek(t *target, only *int, to string) (s remote.Seek, err erro
 			return s, err
 		}
 		s.To, s.Offset = seekTarget(start)
-		a.warnOfGap(t, start)
+		return s, a.checkStart(t, "--to", start, only)
 	}
 	return s, nil
 }

@@ -16,7 +16,8 @@ func (a *app) commandLine(command string, h home, names []string, flags ...strin
 	}
 	args := append([]string{h.String()}, names...)
 	words := slices.Concat(args, flags)
-	if slices.ContainsFunc(args, func(word string) bool { return strings.HasPrefix(word, "-") }) {
+	hasList := len(names) > 2 // as in TOPIC ID ID
+	if hasList || slices.ContainsFunc(args, func(word string) bool { return strings.HasPrefix(word, "-") }) {
 		words = slices.Concat(flags, []string{"--"}, args)
 	}
 	for i, word := range words {

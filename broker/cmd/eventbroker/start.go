@@ -71,17 +71,45 @@ func describeInstant(t, now time.Time) string {
 	return fmt.Sprintf("%s (%s)", t.Local().Format(cmdline.InstantLayout), distance)
 }
 
-// warnOfGap warns if the topic may have deleted records that were sent at the start or later.
-func (a *app) warnOfGap(t *target, start event.Start) {
+// describeGap returns a clause if the topic may have deleted records that were sent at the start or later.
+func (t *target) describeGap(start event.Start) string {
 	h := t.status.History
 	switch {
 	case start == event.Oldest, start > event.StartAt(time.Now()):
 	case !slices.ContainsFunc(h.Oldest, func(offset int64) bool { return offset > 0 }):
 	case h.Records == 0:
-		a.warn("%s has no history, so the records that all groups have settled are gone; see eventbroker retain",
-			t.topic)
+		return t.topic + " has no history (see eventbroker retain), so the records that all groups have settled are gone"
 	case time.UnixMilli(int64(start)).Before(h.Since):
-		a.warn("the history of %s begins at %s, and earlier records are gone", t.topic,
+		return fmt.Sprintf("the history of %s begins at %s, and earlier records are gone", t.topic,
 			describeInstant(h.Since.Truncate(time.Second), time.Now()))
 	}
+	return ""
+}
+
+// checkStart refuses a time before all records that the topic has, if it has deleted others. The user then expects
+// records that may be gone, and "oldest" gives the rest. only is the one partition that counts, or nil.
+func (a *app) checkStart(t *target, flag string, start event.Start, only *int) error {
+	gap := t.describeGap(start)
+	if gap == "" {
+		return nil
+	}
+	var hasEarlier, mayLackLater bool
+	for partition, oldest := range t.status.History.Oldest {
+		if only != nil && partition != *only {
+			continue
+		}
+		first, err := remote.InternalsOf(t.Broker).Repairer().FindStart(t.topic, "", partition, int64(start))
+		if err != nil {
+			return err
+		}
+		hasEarlier = hasEarlier || first > oldest
+		mayLackLater = mayLackLater || (first == oldest && oldest > 0)
+	}
+	switch {
+	case mayLackLater && hasEarlier: // a refusal would leave no way to skip a backlog while one partition has none
+		a.warn("%s", gap)
+	case mayLackLater:
+		return usagef("nothing was changed, because %s\nTo get all records that are left, write %s oldest", gap, flag)
+	}
+	return nil
 }

@@ -66,7 +66,7 @@ func (f partitionsFlag) Set(text string) error {
 
 func (partitionsFlag) String() string { return "" }
 
-func (partitionsFlag) Type() string { return "partitions" }
+func (partitionsFlag) Type() string { return "partitionsArray" }
 
 // flagNames replaces the names of options in the errors of a target.
 var flagNames = strings.NewReplacer(

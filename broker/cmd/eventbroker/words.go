@@ -1,8 +1,8 @@
 package main
 
 import (
+	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -12,18 +12,41 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/cmdline"
 )
 
-// arguments checks the arguments against the command's Use, such as "peek BROKER [TOPIC] [MORE...]".
+// arguments checks the arguments against the command's Use, such as "create BROKER TOPIC [GROUP...]".
 func arguments(cmd *cobra.Command, args []string) error {
 	names := strings.Fields(cmd.Use)[1:]
 	usage := strings.Join(append([]string{cmd.CommandPath()}, names...), " ")
-	switch {
+	hasList := strings.Contains(cmd.Use, "...")
+	switch i := slices.Index(args, ""); {
 	case len(args) < len(names) && !strings.HasPrefix(names[len(args)], "["):
 		return fmt.Errorf("%s is missing in: %s", argumentName(cmd, len(args)), usage)
-	case len(args) > len(names) && !strings.Contains(cmd.Use, "..."):
+	case len(args) > len(names) && !hasList:
 		return fmt.Errorf("too many arguments for: %s%s", usage, listFlags(cmd))
-	}
-	if i := slices.Index(args, ""); i >= 0 && argumentName(cmd, i) != "PAYLOAD" {
+	case i >= 0:
 		return fmt.Errorf("%s is empty in: %s", argumentName(cmd, i), usage)
+	case hasList:
+		return checkList(cmd, args, len(names)-1)
+	}
+	return nil
+}
+
+// checkList demands -- before several values of a list, which begins at the index first. Without that mark, the list
+// would take the rest of a value that has lost its quotes, or fill the place of an empty variable.
+func checkList(cmd *cobra.Command, args []string, first int) error {
+	name := argumentName(cmd, first)
+	switch dash := cmd.ArgsLenAtDash(); {
+	case 0 < dash && dash < first:
+		return fmt.Errorf("%s is missing before --", argumentName(cmd, dash))
+	case len(args) <= first+1:
+		return nil
+	case dash < 0 || dash > first:
+		return fmt.Errorf("for more than one %s, put -- before the first, and all flags before the --\n"+
+			"If a value has spaces, put it in quotes", name)
+	}
+	for _, word := range args[first:] {
+		if flag := cmdline.FlagOf(cmd.Flags(), word); flag != nil {
+			return fmt.Errorf("--%s would be a separate %s; put all flags before the --", flag.Name, name)
+		}
 	}
 	return nil
 }
@@ -34,9 +57,6 @@ func argumentName(cmd *cobra.Command, index int) string {
 	return strings.Trim(words[min(index+1, len(words)-1)], "[].")
 }
 
-// existingNames matches the Use of a command that fails for a stray word, because the broker has no such name.
-var existingNames = regexp.MustCompile(`^\S+ BROKER( \[?(TOPIC|GROUP)\]?)*$`)
-
 // checkWords refuses a command line that cobra accepts, but with another meaning than the user probably intends.
 func checkWords(cmd *cobra.Command, words []string) error {
 	values := []string{"true", "false"}
@@ -46,46 +66,32 @@ func checkWords(cmd *cobra.Command, words []string) error {
 	if err := cmdline.CheckWords(cmd.Flags(), words, values); err != nil {
 		return usageError{err}
 	}
-	if existingNames.MatchString(cmd.Use) {
-		return nil
-	}
-	if err := checkValuesAreWhole(cmd, words); err != nil {
-		return err
-	}
-	return checkStrayWords(cmd, words)
-}
-
-// checkStrayWords refuses a word that may be an argument or a part of a flag's value, as in "x --key John Smith" or
-// "--start yesterday noon".
-func checkStrayWords(cmd *cobra.Command, words []string) error {
+	// A word after a flag's value may be the rest of that value. Most commands then have an argument too many, or a name
+	// that the broker does not know. But any word passes as a payload, or as a name for create.
 	for _, use := range cmdline.FlagsBeforeArguments(cmd.Flags(), words) {
-		name := argumentName(cmd, use.Before-1)
-		_, isNamed := namedStart(use.Value)
-		followsTime := use.Flag.Name == "start" && !isNamed && name == "GROUP"
-		if followsTime || interruptsList(cmd, use) {
-			return usagef("%.40q would be a separate %s; if it belongs to --%s, put the whole value in quotes; "+
-				"otherwise put it before the flag", address.WithoutPasswords(use.Next[0], words), name, use.Flag.Name)
+		name := argumentName(cmd, use.Before-1) // Before also counts the name of the command
+		if use.Before > 0 && (name == "PAYLOAD" || cmd.Name() == "create") {
+			return usagef("%.40q would be a separate %s; if you mean that, put it before the flag\n%w",
+				address.WithoutPasswords(use.Next[0], words), name, quoteAdvice(use, words))
 		}
 	}
 	return nil
 }
 
-// checkValuesAreWhole refuses a flag whose value goes on in the next words, as in --max-bytes 10 GB.
-func checkValuesAreWhole(cmd *cobra.Command, words []string) error {
+// adviseQuotes returns advice for each flag whose value may go on in the next words, as in --max-bytes 10 GB. It leaves
+// out a flag that a required argument follows.
+func adviseQuotes(cmd *cobra.Command, words []string) (advice error) {
+	required, _, _ := strings.Cut(cmd.Use, "[")
 	for _, use := range cmdline.FlagsBeforeArguments(cmd.Flags(), words) {
-		// There is no partition 1,100, so "--partition 1 100" sends the payload 100.
-		isSmall := use.Flag.Name == "partition" || (use.Flag.Name == "partitions" && use.Next[0] != "000")
-		if isSmall && !interruptsList(cmd, use) {
-			continue
-		}
-		if err := use.CheckWhole(shellWord); err != nil {
-			return usageError{err}
+		if cmd.HasParent() && use.Before >= len(strings.Fields(required)) {
+			advice = errors.Join(advice, quoteAdvice(use, words))
 		}
 	}
-	return nil
+	return advice
 }
 
-// interruptsList reports whether the flag stands between two words of a list such as PAYLOAD.
-func interruptsList(cmd *cobra.Command, use cmdline.FlagUse) bool {
-	return use.Before >= len(strings.Fields(cmd.Use)) // both count the name of the command
+func quoteAdvice(use cmdline.FlagUse, words []string) error {
+	whole := address.WithoutPasswords(use.Value+" "+strings.Join(use.Next, " "), words)
+	//nolint:staticcheck // a sentence for the user
+	return fmt.Errorf("If the value of --%s has spaces, write --%[1]s %s", use.Flag.Name, shellWord(whole))
 }

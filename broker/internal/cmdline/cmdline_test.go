@@ -1,9 +1,7 @@
 package cmdline
 
 import (
-	"errors"
 	"os"
-	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -74,6 +72,7 @@ func newFlags() *pflag.FlagSet {
 	flags.String("key", "", "the `KEY`")
 	flags.String("ca", "", "a `FILE`")
 	flags.String("listen", ":1", "a `HOST:PORT`")
+	flags.StringArray("name", nil, "a `NAME`")
 	return flags
 }
 
@@ -93,7 +92,7 @@ func TestUseReaders(t *testing.T) {
 		"count": "10", "size": "1024", "delay": "24h0m0s", "yes": "true", "key": "010", "ca": home + "/a",
 	}, got)
 	require.EqualError(t, Explain(flags.Set("yes", "maybe")), `--yes: "maybe" must be true or false`)
-	for _, address := range []string{"", "9464", "http://host"} {
+	for _, address := range []string{"9464", "http://host"} {
 		require.ErrorContains(t, flags.Set("listen", address), "HOST:PORT")
 	}
 
@@ -107,6 +106,7 @@ func TestCheckWords(t *testing.T) {
 		"-y False":          "write --yes=False",
 		"--key --delay 5s":  "write --key=--delay",
 		"--key -y":          "--key needs a value",
+		"--key -- a":        "--key needs a value",
 		"a —delay 5s":       "write --delay",
 		"a –-delay=5s":      "write --delay",
 		"false --yes":       "",
@@ -127,55 +127,34 @@ func TestCheckWords(t *testing.T) {
 	}
 }
 
-func TestCheckWhole(t *testing.T) {
-	flags := newFlags()
-	flags.String("start", "", "a `PLACE`")
-	for line, whole := range map[string]string{
-		"--size 10 GB mail":                    "10 GB",
-		"--size=10 G":                          "10 G",
-		"--size 1024 m":                        "1024 m",
-		"--delay 2h from now":                  "2h from now",
-		"--start 9am ET":                       "9am ET",
-		"--size 10 g":                          "10 g",
-		"--size 10 gigabytes":                  "10 gigabytes",
-		"a -y --count 1 000 000 b --key k":     "1 000 000",
-		"--count 1000 000":                     "1000 000",
-		"--count 1 million":                    "1 million",
-		"--delay 1h 30 min":                    "1h 30 min",
-		"--delay 1h and 30M":                   "1h and 30M",
-		"--start yesterday at 2 pm mail":       "yesterday at 2 pm",
-		"--start 2h ago":                       "2h ago",
-		"--start 2:30 pm":                      "2:30 pm",
-		"--start 1 Mar 2026 mail":              "1 Mar 2026",
-		"--start 14:00 EST":                    "14:00 EST",
-		"--start Wed Dec 30 02:00:00 UTC 2026": "Wed Dec 30 02:00:00 UTC 2026",
-
-		"--size 10 -- GB":         "",
-		"--count 10 g":            "",
-		"--delay 5s 3d":           "",
-		"--delay 7d 4821937d":     "",
-		"--size 10 -y GB":         "",
-		"--size 4096 g":           "",
-		"--key --size 10 GB":      "",
-		"--key a b":               "",
-		"--delay 1h 30":           "",
-		"--delay 1.500s x":        "",
-		`--delay 1h {"by":"3M"}`:  "",
-		"--start oldest 14":       "",
-		"--start yesterday mon":   "",
-		"--start yesterday ETL":   "",
-		"--start 14:00 west":      "",
-		"--start 14:00 2026":      "",
-		"--start 2026-02-30 mail": "",
+func TestUseReaders_RefusesEmptyAndSecondValues(t *testing.T) {
+	const second = "is a second value"
+	for line, message := range map[string]string{
+		"--key=":                     "--key is empty",
+		"--ca=":                      "--ca is empty",
+		"--name=a --name=":           "--name is empty",
+		"--key=a --key=b":            second,
+		"--count=1 --count=2":        second,
+		"--yes --yes=false":          second,
+		"--name=a --name=b":          "",
+		"--yes -y --key=a --key=a":   "",
+		"--delay=1h --delay=60min":   "",
+		"--listen=localhost: --yes":  "HOST:PORT",
+		"--listen=localhost:0 --yes": "",
 	} {
-		var err error
-		for _, use := range FlagsBeforeArguments(flags, strings.Fields(line)) {
-			err = errors.Join(err, use.CheckWhole(strconv.Quote))
-		}
-		if whole == "" {
+		flags := newFlags()
+		UseReaders(flags)
+		if err := Explain(flags.Parse(strings.Fields(line))); message == "" {
 			assert.NoError(t, err, line)
 		} else {
-			assert.ErrorContains(t, err, strconv.Quote(whole), line)
+			assert.ErrorContains(t, err, message, line)
 		}
 	}
+}
+
+func TestFlagsBeforeArguments(t *testing.T) {
+	flags := newFlags()
+	assert.Equal(t, []FlagUse{
+		{flags.Lookup("size"), "10", 1, []string{"GB", "b"}}, {flags.Lookup("key"), "k", 4, []string{"d"}},
+	}, FlagsBeforeArguments(flags, strings.Fields("a --size 10 GB b --count 1 -y c --key=k d --delay 1h -- e")))
 }

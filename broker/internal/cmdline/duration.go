@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"math"
 	"regexp"
 	"strings"
 	"time"
@@ -39,7 +38,6 @@ var (
 	isoDuration   = regexp.MustCompile(`^P([\d.]+W)?([\d.]+D)?(?:T([\d.]+H)?([\d.]+M)?(?:([\d.]+)S)?)?$`)
 	clockDuration = regexp.MustCompile(`^(\d+ days?,? )?(\d+):([0-5]\d):([0-5]\d(?:\.\d+)?)$`)
 	conjunction   = regexp.MustCompile(`([a-z])(?:,? and|,) (\d)`)
-	letters       = regexp.MustCompile(`[a-z]+`)
 	capitalM      = regexp.MustCompile(`^[^Hh]*\d\s*M([^A-Za-z]|$)`) // months would come before the hours
 )
 
@@ -65,18 +63,4 @@ func asTerms(text string) string {
 	}
 	text = clockDuration.ReplaceAllString(text, "${1}${2}h${3}m0${4}s")
 	return conjunction.ReplaceAllString(text, "$1 $2")
-}
-
-// joinDuration is the [joiner] of durations. People write the larger unit first, so "5s 3d" is a value and an argument.
-func joinDuration(text string) (bool, error) {
-	last := int64(math.MaxInt64)
-	for _, word := range letters.FindAllString(strings.ToLower(text), -1) {
-		unit := cmp.Or(duration.units[word], last)
-		if unit > last {
-			return false, nil
-		}
-		last = unit
-	}
-	_, err := Duration(text)
-	return strings.HasSuffix(text, " from now") || (!errors.Is(err, duration.form) && !errors.Is(err, errTooLarge)), err
 }

@@ -17,70 +17,68 @@ import (
 // A reader returns a value in the spelling of pflag. Its error completes a sentence about the text.
 type reader func(text string) (string, error)
 
-// A readValue passes its text through a reader.
+// A readValue passes each text of a flag through a reader.
 type readValue struct {
 	pflag.Value
-	read reader
+	read    reader // nil for free text, or if the command reads the value
+	earlier string // the value from the flag's last use
 }
 
-func (v readValue) Set(text string) error {
-	clean, err := v.read(text)
-	if err == nil && v.Value.Set(clean) != nil {
-		err = errTooLarge // for an int of 32 bits
+var errEmpty = errors.New("is empty; give it a value, or leave it out")
+
+func (v *readValue) Set(text string) (err error) {
+	if text == "" { // probably a variable of the shell that is not set
+		return errEmpty
+	}
+	if v.read != nil {
+		if text, err = v.read(text); err != nil {
+			return err
+		}
+	}
+	if v.earlier != "" && v.earlier != text && !isList(v) { // the user may expect both to count
+		return errors.New("is a second value, but the flag takes only one")
+	}
+	v.earlier = text
+	if err = v.Value.Set(text); err != nil && v.read != nil {
+		return errTooLarge // for an int of 32 bits
 	}
 	return err
 }
 
-// UseReaders gives each flag the reader of its kind.
+// isList reports whether a flag collects its values. Like cobra's completion, it goes by the name of the type.
+func isList(value pflag.Value) bool {
+	return strings.HasSuffix(value.Type(), "Slice") || strings.HasSuffix(value.Type(), "Array")
+}
+
+// UseReaders gives each flag the reader of its kind. Each flag then refuses an empty value, and unless it is a list,
+// a second value that differs from the first.
 func UseReaders(flags *pflag.FlagSet) {
 	flags.VisitAll(func(flag *pflag.Flag) {
-		read := kindOf(flag).read
-		if read == nil {
-			return
-		}
-		flag.Value = readValue{flag.Value, read}
-		if flag.DefValue == "0s" { // otherwise the help would show this default
-			flag.DefValue = "0"
+		flag.Value = &readValue{Value: flag.Value, read: readerOf(flag)}
+		if flag.DefValue == "0s" || flag.DefValue == "[]" { // otherwise the help would show this default
+			flag.DefValue = ""
 		}
 	})
 }
 
-// A kind says how people write the value of a flag. Free text has the zero kind.
-type kind struct {
-	read reader // nil if the command reads the value
-	join joiner // nil if a value has no spaces
-}
-
-// A joiner reports whether the words of the text are meant as one value. The error says why that value is refused.
-type joiner func(text string) (isOneValue bool, _ error)
-
-// kindOf derives the kind from the flag's type, and from the word for its value in the help.
-func kindOf(flag *pflag.Flag) kind {
+// readerOf derives the reader from the flag's type, and from the word for its value in the help. It may return nil.
+func readerOf(flag *pflag.Flag) reader {
 	word, _ := pflag.UnquoteUsage(flag)
 	switch valueType := flag.Value.Type(); {
 	case word == "BYTES":
-		return kind{spelled(Size), size.join}
+		return spelled(Size)
 	case word == "FILE":
-		return kind{func(text string) (string, error) { return Path(text), nil }, joinPath}
+		return func(text string) (string, error) { return Path(text), nil }
 	case word == "HOST:PORT":
-		return kind{read: func(text string) (string, error) { return listenAddress(text, flag.DefValue == "") }}
+		return listenAddress
 	case valueType == "int", valueType == "int64":
-		return kind{spelled(Number), count.join}
-	case word == "TOPIC=N":
-		return kind{join: func(text string) (bool, error) { return count.join(text[strings.Index(text, "=")+1:]) }}
+		return spelled(Number)
 	case valueType == "duration":
-		return kind{spelled(Duration), joinDuration}
-	case word == "TIME", word == "PLACE":
-		return kind{join: joinPlace}
+		return spelled(Duration)
 	case valueType == "bool":
-		return kind{read: spelled(Switch)}
+		return spelled(Switch)
 	}
-	return kind{}
-}
-
-func joinPath(path string) (bool, error) {
-	_, err := os.Stat(Path(path))
-	return err == nil, nil
+	return nil
 }
 
 func spelled[Value any](read func(string) (Value, error)) reader {
@@ -118,12 +116,9 @@ func Path(text string) string {
 	return home + text[1:]
 }
 
-func listenAddress(text string, isOptional bool) (string, error) {
+func listenAddress(text string) (string, error) {
 	address := strings.TrimSpace(text)
-	if address == "" && isOptional {
-		return "", nil
-	}
-	if _, _, err := net.SplitHostPort(address); err != nil || strings.Contains(address, "/") {
+	if _, port, err := net.SplitHostPort(address); err != nil || port == "" || strings.Contains(address, "/") {
 		return "", errors.New("must look like HOST:PORT, or :PORT for all addresses of this machine")
 	}
 	return address, nil
@@ -135,33 +130,12 @@ func Explain(err error) error {
 	if !ok {
 		return err
 	}
+	if errors.Is(err, errEmpty) {
+		return fmt.Errorf("--%s %w", invalid.GetFlag().Name, errEmpty)
+	}
 	value := strconv.Quote(invalid.GetValue())
 	if strings.Contains(value, "@") { // perhaps a misplaced address with a password
 		value = "the value"
 	}
 	return fmt.Errorf("--%s: %s %w", invalid.GetFlag().Name, value, invalid.Unwrap())
-}
-
-// RefuseLists makes these flags refuse a second, different value, because the user may expect both to count. It ignores
-// the names of flags that do not exist.
-func RefuseLists(flags *pflag.FlagSet, names ...string) {
-	for _, name := range names {
-		if flag := flags.Lookup(name); flag != nil {
-			flag.Value = singleValue{flag.Value, flag}
-		}
-	}
-}
-
-type singleValue struct {
-	pflag.Value
-	flag *pflag.Flag
-}
-
-func (v singleValue) Set(text string) error {
-	before := v.String()
-	err := v.Value.Set(text)
-	if err == nil && v.flag.Changed && v.String() != before {
-		return errors.New("is a second value; run the command once for each")
-	}
-	return err
 }

@@ -70,11 +70,3 @@ func ago(text string, now time.Time) (time.Time, error) {
 	}
 	return now.Add(-d), nil
 }
-
-// joinPlace is the [joiner] of a point in time or an offset.
-func joinPlace(text string) (bool, error) {
-	if _, err := Instant(text, time.Now()); !errors.Is(err, ErrInstant) && !errors.Is(err, errEnding) {
-		return true, err
-	}
-	return count.join(text)
-}

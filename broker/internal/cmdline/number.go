@@ -13,14 +13,12 @@ import (
 type quantity struct {
 	units map[string]int64 // in lower case
 	form  error            // says what to type
-	near  *regexp.Regexp   // matches two words that are meant as one number, although read refuses them
 }
 
 var (
 	count = quantity{
 		units: map[string]int64{"": 1, "k": 1e3, "thousand": 1e3, "m": 1e6, "million": 1e6},
 		form:  errors.New("must be a whole number such as 12 or 1,000,000"),
-		near:  regexp.MustCompile(`(?i)^[\d.,]+ (?:00+|mio|billion)$`),
 	}
 	size = quantity{
 		units: map[string]int64{
@@ -30,9 +28,6 @@ var (
 			"ki": 1 << 10, "mi": 1 << 20, "gi": 1 << 30, "ti": 1 << 40,
 		},
 		form: errors.New("must be a whole number of bytes such as 4096, 64KiB (65,536) or 10MB (10,000,000)"),
-		near: regexp.MustCompile(`^[\d.,]+ (?:00+|[KMGT]o?|Pi?B|(?i:[kmgt]i?(?:bs|bytes?|bits?)|megs?|gigs?|` +
-			`(?:kilo|mega|giga|tera|kibi|mebi|gibi|tebi)(?:bytes?)?))$|(?i:^\d+[kmgt]i?b \d+[kmg]i?b$)|` +
-			`^\d{1,4} [km]$|^\d\d? g$`), // after a longer number, a small letter is more likely a name
 	}
 )
 
@@ -54,12 +49,6 @@ func Number(text string) (int64, error) { return count.read(text, 1) }
 
 // Size reads a number of bytes such as 4096, 64KiB or 1.5 MB. It refuses 1M, which has two meanings.
 func Size(text string) (int64, error) { return size.read(text, 1) }
-
-// join is the [joiner] of the quantity.
-func (q quantity) join(text string) (bool, error) {
-	_, err := q.read(text, 1)
-	return !errors.Is(err, q.form) || q.near.MatchString(text), err
-}
 
 // read returns the sum of at most maxTerms terms. If the text has any other word, the error is q.form.
 func (q quantity) read(text string, maxTerms int) (int64, error) {

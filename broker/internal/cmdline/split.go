@@ -1,16 +1,11 @@
 package cmdline
 
 import (
-	"fmt"
 	"io"
 	"slices"
-	"strings"
 
 	"github.com/spf13/pflag"
 )
-
-// maxValueWords is the most words that a value may have lost. The date of JavaScript has about ten.
-const maxValueWords = 12
 
 // A FlagUse is a flag with a value on a command line. Without quotes, the shell makes arguments of the value's later
 // words, as in --size 10 GB.
@@ -41,32 +36,3 @@ func FlagsBeforeArguments(flags *pflag.FlagSet, words []string) (uses []FlagUse)
 	}
 	return slices.DeleteFunc(uses, func(use FlagUse) bool { return len(use.Next) == 0 || use.Flag.NoOptDefVal != "" })
 }
-
-// CheckWhole returns an error if the next arguments continue the value. It cannot tell for free text, such as a key.
-func (u FlagUse) CheckWhole(quote func(string) string) error {
-	join := kindOf(u.Flag).join
-	if join == nil {
-		return nil
-	}
-	next := u.Next[:min(len(u.Next), maxValueWords)]
-	if i := slices.IndexFunc(next, wasQuoted); i >= 0 {
-		next = next[:i]
-	}
-	for n := len(next); n > 0; n-- {
-		whole := u.Value + " " + strings.Join(next[:n], " ")
-		isOneValue, err := join(whole)
-		if !isOneValue {
-			continue
-		}
-		advice := fmt.Sprintf("write --%s %s", u.Flag.Name, quote(whole))
-		if err != nil {
-			advice = fmt.Sprintf("%q %s", whole, err)
-		}
-		return fmt.Errorf("--%s takes one word; %s\nIf %q is an argument, put it before the flag", u.Flag.Name, advice,
-			next[0])
-	}
-	return nil
-}
-
-// wasQuoted reports whether a shell makes this word only from a text in quotes.
-func wasQuoted(word string) bool { return word == "" || strings.ContainsAny(word, " \t\n") }

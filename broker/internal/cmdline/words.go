@@ -15,11 +15,11 @@ func CheckWords(flags *pflag.FlagSet, words, values []string) error {
 	for i := 0; i < len(words) && words[i] != "--"; i++ {
 		word := words[i]
 		if name := strings.TrimLeftFunc(word, isDash); word != name && !strings.HasPrefix(word, "-") {
-			if flag := flagOf(flags, "--"+name); flag != nil {
+			if flag := FlagOf(flags, "--"+name); flag != nil {
 				return fmt.Errorf("%s begins with a typographic dash; write --%s", word, flag.Name)
 			}
 		}
-		flag := flagOf(flags, word)
+		flag := FlagOf(flags, word)
 		if flag == nil || strings.Contains(word, "=") || i+1 == len(words) {
 			continue
 		}
@@ -29,8 +29,8 @@ func CheckWords(flags *pflag.FlagSet, words, values []string) error {
 			return fmt.Errorf("%s takes no separate value; write --%s=%s, or move %[3]s to another place", word,
 				flag.Name, next)
 		case isSwitch:
-		case flagOf(flags, next) != nil:
-			return fmt.Errorf("%s needs a value, but the flag %s follows; if that is the value, write --%s=%[2]s", word,
+		case next == "--" || FlagOf(flags, next) != nil:
+			return fmt.Errorf("%s needs a value, but %s follows; if that is the value, write --%s=%[2]s", word,
 				next, flag.Name)
 		default:
 			i++
@@ -41,8 +41,8 @@ func CheckWords(flags *pflag.FlagSet, words, values []string) error {
 
 func isDash(r rune) bool { return unicode.Is(unicode.Dash, r) }
 
-// flagOf returns the flag of a word such as --name, --name=value or -n, or nil.
-func flagOf(flags *pflag.FlagSet, word string) *pflag.Flag {
+// FlagOf returns the flag of a word such as --name, --name=value or -n, or nil.
+func FlagOf(flags *pflag.FlagSet, word string) *pflag.Flag {
 	word, _, _ = strings.Cut(word, "=")
 	if name, isLong := strings.CutPrefix(word, "--"); isLong {
 		return flags.Lookup(name)

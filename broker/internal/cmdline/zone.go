@@ -27,18 +27,34 @@ var abbreviations = map[string]string{
 
 var onlyOffset = regexp.MustCompile(`(?i)^` + utcOffset + `$`)
 
+// posixRule matches the names and offsets of a rule as POSIX allows them. Go allows more, and would read GMT+0100 as
+// 100 hours. It does validate the dates after the comma.
+var posixRule = func() *regexp.Regexp {
+	const name = `(?:[A-Za-z]{3,}|<[A-Za-z\d+-]{3,}>)`
+	const offset = `(?:[+-]?(?:2[0-4]|[01]?\d)(?::[0-5]?\d){0,2})`
+	return regexp.MustCompile(`^` + name + offset + `(?:` + name + offset + `?(?:,.*)?)?$`)
+}()
+
 // LocalZone returns [time.Local], or the zone that TZ describes with a rule of POSIX, such as CST-8. Go reads such a
 // rule only at the end of a zone's file (RFC 9636), so LocalZone puts an empty file before it.
 func LocalZone() *time.Location {
 	// A header that counts one type of time and one byte of names, and then these seven bytes. A file has it twice.
 	block := "TZif2" + strings.Repeat("\x00", 31) + "\x00\x00\x00\x01\x00\x00\x00\x01" + strings.Repeat("\x00", 7)
-	rule := ignoredZone()
+	rule := posixRule.FindString(ignoredZone())
 	if zone, err := time.LoadLocationFromTZData(rule, []byte(block+block+"\n"+rule+"\n")); err == nil {
 		if name, _ := time.Now().In(zone).Zone(); name != "" { // Go skips an invalid rule
 			return zone
 		}
 	}
 	return time.Local
+}
+
+// CheckZone returns an error if TZ is neither a zone nor a rule.
+func CheckZone() error {
+	if tz := ignoredZone(); tz != "" && LocalZone() == time.Local {
+		return fmt.Errorf("TZ has the unknown zone %q; set it to a name such as Europe/Berlin or UTC, or unset it", tz)
+	}
+	return nil
 }
 
 // ignoredZone returns the value of TZ if [time.Local] has fallen back to UTC, and otherwise "".
@@ -84,9 +100,6 @@ func readZone(zone string, local *time.Location) (*time.Location, error) {
 	}
 	switch strings.ToUpper(zone) {
 	case "":
-		if tz := ignoredZone(); tz != "" && local == time.Local {
-			return nil, fmt.Errorf("is local, but TZ has the unknown zone %q; fix TZ, or add a zone such as UTC", tz)
-		}
 		return local, nil
 	case "Z", "UTC", "GMT":
 		return time.UTC, nil

@@ -22,6 +22,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/cluster"
 	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
 	"github.com/eventbroker/eventbroker/broker/event/service"
+	"github.com/eventbroker/eventbroker/broker/internal/address"
 	"github.com/eventbroker/eventbroker/broker/internal/cmdline"
 	"github.com/eventbroker/eventbroker/broker/internal/version"
 )
@@ -121,6 +122,9 @@ func Run(ctx context.Context, program string, arguments []string, out io.Writer)
 	printVersion := flags.BoolP("version", "v", false, "print the version and exit")
 	flags.Usage = func() { fmt.Fprintf(out, help, program, flags.FlagUsagesWrapped(84)) }
 	cmdline.UseReaders(flags)
+	if err := cmdline.CheckWords(flags, arguments, nil); err != nil {
+		return usagef("%s", address.WithoutPasswords(err.Error(), arguments))
+	}
 	err := cmdline.Explain(flags.Parse(arguments))
 	url := cmp.Or(*server, os.Getenv("NATS_URL"), "nats://127.0.0.1:4222")
 	switch {
@@ -141,8 +145,6 @@ func Run(ctx context.Context, program string, arguments []string, out io.Writer)
 		return usagef("--host needs --print-config; a replica finds its servers through --server")
 	case *name == "":
 		return usagef("--name is required")
-	case flags.Changed("server") && *server == "":
-		return usagef("--server is empty; give a URL, or leave the option out")
 	case *create && *status:
 		return usagef("--create excludes --status")
 	case *listen != "" && (*create || *status):
