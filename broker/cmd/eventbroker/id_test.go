@@ -68,7 +68,7 @@ func TestSend_TakesIDsFromAField(t *testing.T) {
 		`{"n": 1, }`:           "at column 10, JSON allows no trailing comma",
 		`{"n": 1},`:            "at column 9, JSON allows no trailing comma",
 		`{"n": 1`:              "at column 8, it ends too early",
-		``:                     "at column 1, it ends too early",
+		` `:                    "at column 2, it ends too early",
 		`{“n”: 1}`:             "at column 2, invalid character '“'",
 		"{\n n: 1}":            "at line 2, column 2, invalid character 'n'",
 		`[{"n": 1}]`:           "convert the array to lines",

@@ -109,18 +109,54 @@ func TestASuggestedCommandKeepsWideSpaces(t *testing.T) {
 	assert.Contains(t, ok(t, "status", path), "eventbroker peek "+shellWord(path))
 }
 
-func TestSend_WarnsOfLikelyMistakes(t *testing.T) {
+func TestSend_RefusesLikelyMistakes(t *testing.T) {
 	f := newFixture(t, 1)
-	for message, args := range map[string][]string{
-		"has no record to send": {},
-		"a PAYLOAD is empty":    {""},
-		"--key is empty":        {"x", "--key", ""},
-		"repeat --header":       {"x", "--header", "a=1,b=2"},
+	const quotes, onePayload = "put the whole value in quotes", "send takes one PAYLOAD"
+	for _, c := range []struct {
+		args    []string
+		message string
+	}{
+		{[]string{"--key", "John", "Smith"}, quotes},
+		{[]string{"--header", "from=John", "Smith"}, quotes},
+		{[]string{"--id", "order", "17"}, quotes},
+		{[]string{"--header", "from=John", "Smith", "a pen"}, onePayload},
+		{[]string{"a pen", "--key", "John", "Smith"}, onePayload},
+		{[]string{"call", "back"}, onePayload},
+		{[]string{"--", "call", "back"}, onePayload},
+		{[]string{""}, "PAYLOAD is empty"},
+		{[]string{"--", ""}, "PAYLOAD is empty"},
+		{[]string{"x", "--key", ""}, "is empty"},
+		{[]string{"x", "--header", "from="}, "neither part may be empty"},
+		{[]string{"x", "--header", "a=1,b=2"}, "repeat --header"},
 	} {
-		r := run(t, append([]string{"send", f.home, "orders"}, args...)...)
-		assert.Zero(t, r.code)
-		assert.Contains(t, r.err, message)
+		piped := runWith(t.Context(), &app{in: asInput("a", "b"), redirected: true}, f.on("send", c.args...)...)
+		for _, r := range []result{piped, run(t, f.on("send", c.args...)...)} {
+			assert.Equal(t, exitUsage, r.code, c.args)
+			assert.Contains(t, r.err, c.message, c.args)
+		}
 	}
-	assert.Equal(t, result{out: "Sent 2 records to orders, one for each argument.\n"},
-		run(t, "send", f.home, "orders", `{"id": 1}`, "a=b", "--key", "k", "--key", "k"))
+	for _, args := range [][]string{{}, {"--key", "a pen"}, {"--whole"}, {"--json"}} {
+		r := run(t, f.on("send", args...)...)
+		assert.Equal(t, exitUsage, r.code, args)
+		assert.Contains(t, r.err, "PAYLOAD is missing", args)
+		assert.Empty(t, r.out, args)
+	}
+	assert.Zero(t, f.status().Sent)
+}
+
+func TestSend_TakesWhatResemblesAMistake(t *testing.T) {
+	f := newFixture(t, 1)
+	for _, args := range [][]string{
+		{}, // an export without records
+		{"--whole"},
+		{"--key", "John", "--", "Smith"},
+		{"a", "--header", "accept=a,b"},
+		{"b", "--header", "dn=cn=ann,dc=shop"},
+		{"c", "--header", "cache=public,max-age=60", "--header", "v=1"},
+	} {
+		r := runWith(t.Context(), &app{in: strings.NewReader(""), redirected: true}, f.on("send", args...)...)
+		assert.Zero(t, r.code, args)
+		assert.Empty(t, r.err, args)
+	}
+	assert.Equal(t, []string{"", "Smith", "a", "b", "c"}, f.payloads())
 }

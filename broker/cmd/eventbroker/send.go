@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"regexp"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -23,18 +24,16 @@ type sendFlags struct {
 	input     sendInput
 	idField   string
 	keyField  string
-
-	hasEmptyKey bool
 }
 
 func (a *app) sendCommand() *cobra.Command {
 	var f sendFlags
 	cmd := &cobra.Command{
-		Use:   "send BROKER TOPIC [PAYLOAD...]",
-		Short: "send records from arguments, a file or standard input",
-		Long: `send makes a record of each PAYLOAD. Without one, it makes a record of each
+		Use:   "send BROKER TOPIC [PAYLOAD]",
+		Short: "send records from an argument, a file or standard input",
+		Long: `send makes a record of PAYLOAD. Without one, it makes a record of each
 line of --file or of standard input, and skips blank lines. Put -- before a PAYLOAD
-that begins with -, or that is the name of a file or a group.
+that follows a flag's value, begins with -, or is the name of a file or a group.
 
 send checks a whole file first, and sends nothing if a line is unreadable, too
 long, or without its --id-field or --key-field. From standard input or a pipe,
@@ -69,17 +68,20 @@ Text is UTF-8, or UTF-16 with a byte order mark. Lines may end with LF, CR LF or
   eventbroker send orders.db orders --whole --file order.json
   eventbroker send orders.db names --file names.txt --encoding windows-1252`,
 		GroupID:           groupRepair,
-		Args:              arguments,
+		Args:              sendArguments,
 		ValidArgsFunction: a.complete,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			f.input.args = args[2:]
+			if len(args) > 2 {
+				f.input.payload = args[2]
+			}
+			f.input.isRedirected = a.redirected
 			err := cmp.Or(f.input.checkFlags(cmd.Flags().Changed), f.check(cmd), f.checkKeys(cmd), f.checkIDs(cmd))
 			if err != nil {
 				return err
 			}
 			return a.withTarget(cmd.Context(), args[:2], func(t *target) error {
-				if cmd.ArgsLenAtDash() < 0 {
-					if err := a.checkPayloads(t, args[2:]); err != nil {
+				if f.input.payload != "" && cmd.ArgsLenAtDash() < 0 {
+					if err := a.checkPayload(t, f.input.payload); err != nil {
 						return err
 					}
 				}
@@ -87,7 +89,7 @@ Text is UTF-8, or UTF-16 with a byte order mark. Lines may end with LF, CR LF or
 				if f.input.hasFile() {
 					return a.sendFile(cmd.Context(), t, &f)
 				}
-				if len(f.input.args) == 0 && a.interactive {
+				if f.input.payload == "" && a.interactive {
 					fmt.Fprintln(a.err, "Reading standard input; end it with "+endOfInput+".")
 				}
 				return a.send(cmd.Context(), t, &f, a.in)
@@ -108,19 +110,25 @@ Text is UTF-8, or UTF-16 with a byte order mark. Lines may end with LF, CR LF or
 	return cmd
 }
 
+// headerList matches several headers in the spelling of other tools.
+var headerList = regexp.MustCompile(`^[^=,]+=[^=,]*(,[\w.-]+=[^=,]*)+$`)
+
 // check validates the flags, and completes the options.
 func (f *sendFlags) check(cmd *cobra.Command) error {
 	if f.options.Timeout < 0 || f.options.Timeout > event.MaxWait {
 		return usagef("--wait must be from 0 through 24h")
 	}
 	for _, header := range f.headers {
-		name, value, found := strings.Cut(header, "=")
-		if !found || name == "" {
-			return usagef("--header %q must look like NAME=VALUE", header)
+		name, value, _ := strings.Cut(header, "=")
+		switch {
+		case name == "" || value == "":
+			return usagef("--header %q must look like NAME=VALUE, and neither part may be empty", header)
+		case len(f.headers) == 1 && headerList.MatchString(header):
+			return usagef("--header %q looks like several headers; repeat --header for each\n"+
+				"If the comma belongs to the value, add any second --header", header)
 		}
 		f.options.Headers = append(f.options.Headers, event.Header{Name: name, Value: value})
 	}
-	f.hasEmptyKey = cmd.Flags().Changed("key") && f.options.Key == ""
 	if cmd.Flags().Changed("partition") {
 		f.options.Partition = &f.partition
 	}
@@ -133,6 +141,8 @@ func (f *sendFlags) checkKeys(cmd *cobra.Command) error {
 	switch {
 	case given("key") && given("key-field"):
 		return usagef("--key excludes --key-field")
+	case given("key") && f.options.Key == "":
+		return usagef("--key is empty; leave it out to send without a key")
 	case given("key-field") && f.keyField == "":
 		return usagef("--key-field is empty; leave it out to send without keys")
 	}
@@ -149,8 +159,8 @@ func (f *sendFlags) checkIDs(cmd *cobra.Command) error {
 		return usagef("--id is empty; leave it out to send without an id")
 	case given("id-field") && f.idField == "":
 		return usagef("--id-field is empty; leave it out to send without ids")
-	case given("id") && len(f.input.args) != 1 && !f.input.whole:
-		return usagef("--id names one record, so it needs one PAYLOAD or --whole; for more records, see --id-field")
+	case given("id") && f.input.hasLines():
+		return usagef("--id names one record, so it needs a PAYLOAD or --whole; for more records, see --id-field")
 	case f.options.Latest && !f.hasIDs():
 		return usagef("--latest needs --id or --id-field")
 	}
@@ -171,7 +181,7 @@ func (f *sendFlags) optionsFor(payload string) (options event.SendOptions, err e
 	return options, err
 }
 
-// send sends the arguments, or the source if there is no PAYLOAD.
+// send sends the PAYLOAD, or the source if there is none.
 func (a *app) send(ctx context.Context, t *target, f *sendFlags, source io.Reader) error {
 	ctx, stopReading := context.WithCancel(ctx)
 	defer stopReading()
@@ -188,6 +198,9 @@ func (a *app) send(ctx context.Context, t *target, f *sendFlags, source io.Reade
 	if b.flush(ctx) == nil && err != nil {
 		b.failure = &sendFailure{cause: err, at: end}
 	}
+	if errors.Is(err, errNoInput) {
+		return err
+	}
 	if b.failure != nil {
 		err = a.sendFailed(b.result, f, b.failure, max(b.failure.at.number, f.input.fromLine))
 		if errors.Is(err, broker.ErrFull) && f.options.Delay == 0 && !f.options.Latest && f.options.Timeout == 0 {
@@ -203,7 +216,6 @@ func (a *app) send(ctx context.Context, t *target, f *sendFlags, source io.Reade
 	result.EmptyLines = end.blank
 	a.report(result, "%s", result.describe(t.topic, f))
 	a.printDuplicatesHint(t, &result)
-	a.warnOfLikelyMistakes(f, result.accepted)
 	a.warnOfShape(&f.input, first)
 	return nil
 }

@@ -23,6 +23,9 @@ var errBinary = errors.New("the input is not text: it is compressed, binary, UTF
 	"mark; unpack it, save it as UTF-8, or add --encoding utf-16le or utf-16be. " +
 	"A binary payload needs --whole, and a broker with the option binary")
 
+var errNoInput = usagef("PAYLOAD is missing, and standard input is neither a pipe nor a file; is a variable empty?\n" +
+	"Write the PAYLOAD after TOPIC, or add --file FILE")
+
 var errIndented = errors.New("the input looks like indented JSON, but send makes a record of each line; " +
 	"to send it as one record, add --whole")
 
@@ -31,14 +34,15 @@ var errIndentedArray = errors.New("the input looks like an indented JSON array; 
 
 // A sendInput says where the payloads of send are, and how they are written.
 type sendInput struct {
-	args         []string
+	payload      string // the argument; empty if there is none
 	path         string // empty or "-" for standard input
 	encodingName string
 	fromLine     int
 	whole        bool
 
-	encoding encoding.Encoding // of a text without a byte order mark; nil for UTF-8
-	limits   broker.Options
+	encoding     encoding.Encoding // of a text without a byte order mark; nil for UTF-8
+	limits       broker.Options
+	isRedirected bool // whether standard input is a pipe or a file
 }
 
 func (in *sendInput) addFlags(flags *pflag.FlagSet) {
@@ -56,10 +60,10 @@ func (in *sendInput) checkFlags(given func(flag string) bool) (err error) {
 		return usagef("--from-line must be at least 1")
 	case given("file") && in.path == "":
 		return usagef("--file is empty; leave it out to read standard input")
-	case len(in.args) > 0 && given("file"):
+	case in.payload != "" && given("file"):
 		return usagef("--file takes one file and no PAYLOAD, but %q is left over; put a value with spaces in quotes",
-			in.args[0])
-	case len(in.args) > 0 && hasInputFlag:
+			in.payload)
+	case in.payload != "" && hasInputFlag:
 		return usagef("--whole, --from-line and --encoding are for --file or standard input, so they exclude a PAYLOAD")
 	case in.whole && in.fromLine > 1:
 		return usagef("--whole excludes --from-line")
@@ -71,7 +75,7 @@ func (in *sendInput) checkFlags(given func(flag string) bool) (err error) {
 
 func (in *sendInput) hasFile() bool { return in.path != "" && in.path != "-" }
 
-func (in *sendInput) hasLines() bool { return len(in.args) == 0 && !in.whole }
+func (in *sendInput) hasLines() bool { return in.payload == "" && !in.whole }
 
 // unit returns the word for a payload in messages.
 func (in *sendInput) unit() string {
@@ -120,22 +124,26 @@ func (in *sendInput) forEach(
 			return at, err
 		}
 	}
+	if at.number == 0 && in.lacksSource() {
+		return at, errNoInput
+	}
 	return at, nil
 }
 
-// payloads returns the arguments, the lines of the source, or the whole source. Only the sequence reads the source.
+// lacksSource reports whether standard input is a device, such as /dev/null under cron. An empty pipe or file is an
+// export without records, but an empty device means that the PAYLOAD is missing.
+func (in *sendInput) lacksSource() bool { return in.path == "" && !in.isRedirected }
+
+// payloads returns the argument, the lines of the source, or the whole source. Only the sequence reads the source.
 func (in *sendInput) payloads(source io.Reader) iter.Seq2[string, error] {
 	return func(yield func(string, error) bool) {
-		for _, payload := range in.args {
-			if !yield(payload, nil) {
-				return
-			}
-		}
 		switch {
 		case in.hasLines():
 			in.readLines(source, yield)
 		case in.whole:
 			yield(in.readWhole(source))
+		default:
+			yield(in.payload, nil)
 		}
 	}
 }
@@ -185,7 +193,7 @@ func (e longLineError) Error() string {
 
 // checkPayload refuses a part of the input that would become a broken record.
 func (in *sendInput) checkPayload(payload string, isFirst bool) error {
-	if len(in.args) > 0 {
+	if in.payload != "" {
 		return nil
 	}
 	hasZeros := in.isText() && strings.Contains(payload, "\x00")
@@ -195,6 +203,8 @@ func (in *sendInput) checkPayload(payload string, isFirst bool) error {
 			return errIndentedArray
 		}
 		return errIndented
+	case payload == "" && in.lacksSource():
+		return errNoInput
 	case payload == "" && in.hasFile():
 		return errors.New("the file is empty")
 	case hasZeros && in.whole:

@@ -19,7 +19,7 @@ type sendResult struct {
 	Offset     *int64 `json:"offset"`     // the offset of that record; nil if it was delayed
 	StoppedAt  *int   `json:"stopped_at"` // the number of the line or argument that has failed, from 1
 	Uncertain  bool   `json:"uncertain"`  // whether that line or argument may have been sent
-	// UncertainThrough is the last line or argument of an uncertain batch. It is 0 for a single record.
+	// UncertainThrough is the last line of an uncertain batch. It is 0 for a single record.
 	UncertainThrough int `json:"uncertain_through,omitempty"`
 
 	accepted    int    // the records that were sent or are duplicates
@@ -58,9 +58,6 @@ func (r *sendResult) describe(topic string, f *sendFlags) string {
 		text += fmt.Sprintf(": partition %d, behind the delayed records that are due", *r.Partition)
 	case r.Sent == 1 && r.accepted == 1:
 		text += fmt.Sprintf(": partition %d, offset %d", *r.Partition, *r.Offset)
-	}
-	if r.Sent > 1 && r.Sent == len(f.input.args) {
-		text += ", one for each argument"
 	}
 	if r.accepted > r.Sent {
 		text += "; skipped " + figure.Count(*r.Duplicates, "duplicate")
