@@ -22,7 +22,7 @@ func arguments(cmd *cobra.Command, args []string) error {
 	case len(args) > len(names) && !strings.Contains(cmd.Use, "..."):
 		return fmt.Errorf("too many arguments for: %s%s", usage, listFlags(cmd))
 	}
-	if i := slices.Index(args, ""); i >= 0 && argumentName(cmd, i) != "PAYLOAD" {
+	if i := slices.Index(args, ""); i >= 0 {
 		return fmt.Errorf("%s is empty in: %s", argumentName(cmd, i), usage)
 	}
 	return nil
@@ -62,7 +62,7 @@ func checkStrayWords(cmd *cobra.Command, words []string) error {
 		name := argumentName(cmd, use.Before-1)
 		_, isNamed := namedStart(use.Value)
 		followsTime := use.Flag.Name == "start" && !isNamed && name == "GROUP"
-		if followsTime || interruptsList(cmd, use) {
+		if followsTime || name == "PAYLOAD" || interruptsList(cmd, use) {
 			return usagef("%.40q would be a separate %s; if it belongs to --%s, put the whole value in quotes; "+
 				"otherwise put it before the flag", address.WithoutPasswords(use.Next[0], words), name, use.Flag.Name)
 		}
@@ -73,7 +73,7 @@ func checkStrayWords(cmd *cobra.Command, words []string) error {
 // checkValuesAreWhole refuses a flag whose value goes on in the next words, as in --max-bytes 10 GB.
 func checkValuesAreWhole(cmd *cobra.Command, words []string) error {
 	for _, use := range cmdline.FlagsBeforeArguments(cmd.Flags(), words) {
-		// There is no partition 1,100, so "--partition 1 100" sends the payload 100.
+		// There is no partition 1,100, so "--partition 1 100" ends with the argument 100.
 		isSmall := use.Flag.Name == "partition" || (use.Flag.Name == "partitions" && use.Next[0] != "000")
 		if isSmall && !interruptsList(cmd, use) {
 			continue
@@ -85,7 +85,7 @@ func checkValuesAreWhole(cmd *cobra.Command, words []string) error {
 	return nil
 }
 
-// interruptsList reports whether the flag stands between two words of a list such as PAYLOAD.
+// interruptsList reports whether the flag stands between two words of a list such as GROUP.
 func interruptsList(cmd *cobra.Command, use cmdline.FlagUse) bool {
 	return use.Before >= len(strings.Fields(cmd.Use)) // both count the name of the command
 }
