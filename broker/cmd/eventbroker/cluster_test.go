@@ -64,7 +64,7 @@ func TestCluster_Commands(t *testing.T) {
 	assert.Contains(t, ok(t, f.on("seek", "mail", "--to", "1h", "--yes")...), "get 2 settled records again")
 	assert.Regexp(t, `mail .* replay .* paused for`, ok(t, "status", f.home))
 	ok(t, "create", f.home, "orders", "--id-window", "2h")
-	ok(t, "send", f.home, "orders", `{"n": 1}`, `{"n": 2}`, `{"n": 1}`, "--id-field", "n", "--delay", "1h")
+	require.Zero(t, f.pipe(asInput(`{"n": 1}`, `{"n": 2}`, `{"n": 1}`), "--id-field", "n", "--delay", "1h").code)
 	ok(t, "cancel", f.home, "orders", "1", "--yes")
 	assert.Equal(t, []string{"2"}, f.delayedIDs())
 	ok(t, f.on("end-delay", "2", "--yes")...)

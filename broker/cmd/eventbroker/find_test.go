@@ -137,7 +137,7 @@ func TestSend_TheLatestCounts(t *testing.T) {
 	assert.Equal(t, "v3", f.take("billing").Payload)
 	assert.Zero(t, f.status().Delayed)
 
-	twice := run(t, f.on("send", `{"n": "a"}`, `{"n": "a"}`, "--id-field", "n")...)
+	twice := f.pipe(asInput(`{"n": "a"}`, `{"n": "a"}`), "--id-field", "n")
 	assert.Regexp(t, "^While the topic .*\n.*forget orders.db orders ID\n$", twice.err)
 }
 

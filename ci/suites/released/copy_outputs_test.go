@@ -23,8 +23,10 @@ func (l outputLister) listCheckedCopy() {
 func (l outputLister) listKeyField() {
 	l.createBroker("create keys.db orders billing")
 	for _, line := range []string{
-		`send keys.db orders {"customer":"ann"} {"customer":7} --key-field customer`,
-		`send keys.db orders {"customer":"bob"} {"n":1} --key-field customer`,
+		`send keys.db orders {"customer":"ann"} --key-field customer`,
+		`send keys.db orders {"customer":7} --key-field customer`,
+		`send keys.db orders {"customer":"bob"} --key-field customer`,
+		`send keys.db orders {"n":1} --key-field customer`,
 		`send keys.db orders {"customer":"bob"} --key-field customer --key k`,
 		"peek keys.db orders",
 	} {

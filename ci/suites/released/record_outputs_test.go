@@ -17,7 +17,10 @@ func (l outputLister) listRecordCommands() {
 		"send ids.db orders --file lines.txt --encoding windows-1252 --whole --id a",
 		"send ids.db orders --file missing.txt",
 		"send ids.db orders again --id a --latest",
-		`send ids.db orders {"n":1} {"n":2} {"n":3} {"n":4} --id-field n --delay 1h`,
+		`send ids.db orders {"n":1} --id-field n --delay 1h`,
+		`send ids.db orders {"n":2} --id-field n --delay 1h`,
+		`send ids.db orders {"n":3} --id-field n --delay 1h`,
+		`send ids.db orders {"n":4} --id-field n --delay 1h`,
 		"find ids.db orders a",
 		"find ids.db orders 1",
 		"find ids.db orders unknown",
@@ -51,7 +54,9 @@ func (l outputLister) listRejections() {
 		"find window.db orders 1",
 		"redeliver window.db orders billing --number 5",
 		"discard window.db orders billing --all",
-		`send window.db mails {"n":1} {"n":2} {"n":3} --id-field n --delay 1h`,
+		`send window.db mails {"n":1} --id-field n --delay 1h`,
+		`send window.db mails {"n":2} --id-field n --delay 1h`,
+		`send window.db mails {"n":3} --id-field n --delay 1h`,
 	} {
 		l.command(line)
 	}
