@@ -38,7 +38,7 @@ func TestCluster_Commands(t *testing.T) {
 	b, err := natscluster.Connect(t.Context(), server, "shop", 10, natscluster.Options{})
 	require.NoError(t, err)
 	t.Cleanup(func() { assert.NoError(t, b.Close()) })
-	ok(t, "create", address, "orders", "billing", "mail", "report", "shipping", "--order", "partition")
+	ok(t, "create", address, "orders", "--order", "partition", "--", "billing", "mail", "report", "shipping")
 	f := &fixture{b, t, address, time.Now().Add(-3 * time.Hour)}
 	f.makeTrouble()
 	f.checkTrouble(troubleText(t))

@@ -70,10 +70,10 @@ func TestForget(t *testing.T) {
 	f.sendJobs("a", "b")
 	f.delay(time.Now().Add(time.Hour), "later")
 	assert.Contains(t, run(t, f.on("forget", "a")...).err, `This makes orders forget the id "a"`)
-	assert.Equal(t, exitUsage, run(t, f.on("forget", "a", "", "--yes")...).code)
+	assert.Equal(t, exitUsage, run(t, f.on("forget", "--yes", "--", "a", "")...).code)
 	assert.JSONEq(t, `{"forgotten": ["a"], "not_remembered": ["c"]}`,
-		ok(t, f.on("forget", "a", "c", "--yes", "--json")...))
-	r := run(t, f.on("forget", "later", "b", "--yes")...)
+		ok(t, f.on("forget", "--yes", "--json", "--", "a", "c")...))
+	r := run(t, f.on("forget", "--yes", "--", "later", "b")...)
 	assert.Equal(t, exitUsage, r.code)
 	assert.Regexp(t, `cancel .*\nNothing was forgotten from "later" on`, r.err)
 	f.sendJobs("a", "b")
@@ -159,7 +159,7 @@ func TestEndDelay(t *testing.T) {
 	}
 	require.True(t, f.status().NextDue.After(time.Now()))
 
-	r := run(t, f.on("end-delay", "c", "typo", "--yes", "--json")...)
+	r := run(t, f.on("end-delay", "--yes", "--json", "--", "c", "typo")...)
 	assert.Equal(t, exitFailed, r.code)
 	assert.JSONEq(t, `{"ended": 1, "not_delayed": ["typo"]}`, r.out)
 	assert.Equal(t, []string{"c", "a", ""}, f.delayedIDs())

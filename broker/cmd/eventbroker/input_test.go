@@ -22,7 +22,7 @@ func TestFlagsAsPeopleTypeThem(t *testing.T) {
 		"--capacity", "2,000,000", "--max-payload", "64KiB", "--max-bytes", "1 GB", "--binary=no")
 	assert.Contains(t, ok(t, "send", "~/o.db", "orders", "x", "--partition", "010"), "partition 10,")
 	assert.Contains(t, ok(t, "send", "~/o.db", "orders", "x", "--delay", "7d"), "delayed by 168h")
-	assert.Contains(t, run(t, "create", "~/o.db", "orders", "--order", "key").err, "--order has had no effect")
+	assert.Contains(t, run(t, "create", "~/o.db", "orders", "--order", "key").err, "--order needs a GROUP")
 
 	b, err := file.Open(filepath.Join(folder, "o.db"),
 		file.Options{Capacity: 2_000_000, MaxPayload: 64 << 10, MaxBytes: 1e9, Binary: new(false)})

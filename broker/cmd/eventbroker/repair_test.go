@@ -115,7 +115,7 @@ func TestCreate(t *testing.T) {
 		ok(t, "create", path, "orders", "billing", "--partitions", "3", "--order", "partition", "--capacity", "7"))
 	assert.JSONEq(t, `{"topic": {"name": "orders", "created": false},
 		"groups": [{"name": "billing", "created": false}, {"name": "mail", "created": true}]}`,
-		ok(t, "create", path, "orders", "billing", "mail", "--order", "partition", "--json"))
+		ok(t, "create", path, "orders", "--order", "partition", "--json", "--", "billing", "mail"))
 	assert.Contains(t, ok(t, "status", path, "--json"), `"partitions":3,"capacity":7`)
 }
 

@@ -33,7 +33,7 @@ func asInput(lines ...string) io.Reader { return strings.NewReader(strings.Join(
 // newLimited returns a fixture whose broker has these flags of create. Only commands can use it.
 func newLimited(t *testing.T, flags ...string) *fixture {
 	f := &fixture{t: t, home: filepath.Join(t.TempDir(), "small.db")}
-	ok(t, append([]string{"create", f.home, "orders", "billing", "--order", "key"}, flags...)...)
+	ok(t, append([]string{"create", f.home, "orders", "billing"}, flags...)...)
 	return f
 }
 
@@ -125,7 +125,7 @@ func TestSend_SendsExactlyTheLinesBeforeAFailure(t *testing.T) {
 }
 
 func TestSend_SendsNoOtherKeyAfterAFullPartition(t *testing.T) {
-	f := newLimited(t, "--capacity", "2", "--partitions", "2")
+	f := newLimited(t, "--capacity", "2", "--partitions", "2", "--order", "key")
 	const first, other = `{"k": "a"}`, `{"k": "d"}` // for different partitions
 	r := f.pipe(asInput(first, "", other, first, first, "", other), "--key-field", "k", "--json")
 	assert.Contains(t, r.out, `{"sent":3,"empty_lines":1,`)
