@@ -2,6 +2,7 @@ package main
 
 import (
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -17,18 +18,29 @@ func TestCreate_LikeAt(t *testing.T) {
 	checkCreate(t, filepath.Join(t.TempDir(), "shop.db"), 0)
 }
 
-func TestCreate_WarnsInTheOrderOfTheGroups(t *testing.T) {
-	path := filepath.Join(t.TempDir(), "shop.db")
-	ok(t, "create", path, "orders", "mail", "audit")
-	assert.Regexp(t, `(?s)has not moved mail.*has not moved audit`,
-		run(t, "create", path, "orders", "mail", "audit", "--start", "end").err)
+func TestCreate_CanBeRepeated(t *testing.T) {
+	f := newFixture(t, 1)
+	for _, line := range []string{
+		"billing --start 1h", "--start end -- mail audit", "report --order partition --partitions 1",
+		"--partitions 1", "--id-window 2h --retain 1d",
+	} {
+		args := f.on("create", strings.Fields(line)...)
+		ok(t, args...)
+		f.send("", "gone")
+		for _, g := range f.status().Groups {
+			f.settle(g.Name, event.Ack, "")
+		}
+		before := f.status()
+		assert.NotContains(t, ok(t, args...), "Created", line)
+		assert.Equal(t, before, f.status(), line)
+	}
 }
 
 func TestCreate_DemandsAnOrderOnlyForANewGroup(t *testing.T) {
 	f := &fixture{t: t, home: filepath.Join(t.TempDir(), "shop.db")}
 	ok(t, f.on("create", "billing", "--partitions", "4", "--order", "key")...)
 	ok(t, f.on("create", "billing", "--partitions", "4")...)
-	r := run(t, f.on("create", "billing", "mail", "--partitions", "4", "--id-window", "5h")...)
+	r := run(t, f.on("create", "--partitions", "4", "--id-window", "5h", "--", "billing", "mail")...)
 	assert.Equal(t, exitUsage, r.code)
 	assert.Contains(t, r.err, "the new group mail needs --order")
 	assert.Contains(t, ok(t, f.on("create", "mail", "--id-window", "2h")...),
@@ -38,7 +50,7 @@ func TestCreate_DemandsAnOrderOnlyForANewGroup(t *testing.T) {
 func checkCreate(t *testing.T, address string, maxBytes int64) {
 	ok(t, "create", address, "orders.v1", "billing", "--retain", "1d")
 	ok(t, "create", address, "orders.v1", "audit", "--order", "partition")
-	ok(t, "create", address, "orders.v1", "audit", "billing")
+	ok(t, "create", address, "orders.v1", "--", "audit", "billing")
 	assert.Contains(t, run(t, "create", address, "orders.v1", "report").err, "the group audit is ordered by partition")
 	ok(t, "create", address, "orders.v1", "report", "--order", "key", "--start", "end")
 	ok(t, "retain", address, "orders.v1", "--for", "2d")

@@ -79,17 +79,17 @@ func TestCancel(t *testing.T) {
 	ok(t, "send", f.home, "orders", "x", "--id", "published")
 	cancel := func(args ...string) result { return run(t, append([]string{"cancel", f.home, "orders"}, args...)...) }
 
-	for _, r := range []result{cancel("a", "b"), typed(t, "n\n", nil, "cancel", f.home, "orders", "a", "b")} {
+	for _, r := range []result{cancel("--", "a", "b"), typed(t, "n\n", nil, f.on("cancel", "--", "a", "b")...)} {
 		assert.Equal(t, exitFailed, r.code)
 		assert.Contains(t, r.err, `deletes up to 2 delayed records of orders, with the ids "a", "b".`)
 	}
 	for _, wrong := range [][]string{nil, {""}, {"a", ""}, {"a", "\xff"}, {"a", strings.Repeat("x", event.MaxID+1)}} {
-		assert.Equal(t, exitUsage, cancel(append(wrong, "--yes")...).code, wrong)
+		assert.Equal(t, exitUsage, cancel(append([]string{"--yes", "--"}, wrong...)...).code, wrong)
 	}
 	assert.Equal(t, 6, f.status().Delayed)
 
 	assert.Equal(t, result{out: "Cancelled 2 delayed records.\n"}, cancel("--yes", "--", "a", "-c", "a"))
-	r := cancel("--yes", "--json", "a", "b", "published")
+	r := cancel("--yes", "--json", "--", "a", "b", "published")
 	assert.Equal(t, exitFailed, r.code)
 	assert.JSONEq(t, `{"cancelled": ["b"], "not_delayed": ["a", "published"]}`, r.out)
 	assert.Contains(t, r.err, `orders has no delayed record with the ids "a", "published"`)

@@ -146,7 +146,7 @@ func TestWrongCommandLines(t *testing.T) {
 		"--json replica --name shop":                          "must be the first word",
 		"create DB other":                                     "add --partitions",
 		"create DB orders --partitions 3":                     "exists with 2 partitions",
-		"create DB orders good b/ad":                          "b/ad",
+		"create DB orders -- good b/ad":                       "b/ad",
 		"create DB orders mail --order time":                  "--order must be",
 		"create DB orders --capacity 5":                       "was created with 1000000",
 		"create DB.typo orders":                               "name its groups, or add --partitions",
@@ -186,15 +186,15 @@ func TestWrongCommandLines(t *testing.T) {
 		"peek DB orders --since 17":                           "must be a time such as",
 		"peek DB orders --since 1h --offset 3":                "--since excludes",
 		"peek DB orders --until 17":                           "--until: ",
-		"peek DB orders --until=":                             "--until: ",
+		"peek DB orders --until=":                             "--until is empty",
 		"peek DB orders --since 1h --until 2h":                "later than --since",
 		"peek DB orders billing --until 1h --pending":         "--until excludes",
 		"send DB orders x --latest":                           "--latest needs",
 		"find DB orders":                                      "ID is missing",
 		"reject DB orders billing -y":                         "name the record",
 		"reject DB orders billing -y --partition 0":           "name the record",
-		"reject DB orders billing -y --id=":                   "an ID is empty",
-		"reject DB orders billing -y --offset=":               "whole number",
+		"reject DB orders billing -y --id=":                   "--id is empty",
+		"reject DB orders billing -y --offset=":               "--offset is empty",
 		"reject DB orders billing -y --offset -1":             "at least 0",
 		"reject DB orders billing -y --offset 0":              "needs --partition",
 		"reject DB orders billing -y --id a --offset 0":       "--id excludes",
@@ -202,15 +202,15 @@ func TestWrongCommandLines(t *testing.T) {
 		"reject DB orders billing --partition 2 --offset 0":   "only 0 through 1",
 		"seek DB orders billing --to 1798616628":              "as @SECONDS",
 		"seek DB orders billing --to latest":                  "must be oldest, end",
-		"peek DB orders --since yesterday 2pm":                "--since takes one word",
-		"create DB orders a --start 9am Pacific":              `"Pacific" would be a separate GROUP`,
+		"peek DB orders --since yesterday 2pm":                "quotes: --since " + shellWord("yesterday 2pm"),
+		"create DB orders a --start 9am Pacific":              "quotes: --start " + shellWord("9am Pacific"),
 		"create DB orders --start yesterday noon":             `"noon" would be a separate GROUP`,
-		"create DB orders --retain-bytes 10 G":                `"10 G" must be a whole number of bytes`,
+		"create DB orders --retain-bytes 10 G":                "quotes: --retain-bytes " + shellWord("10 G"),
 		"discard DB orders billing -y --reason error 500":     "too many arguments",
 		"send DB orders --file=":                              "--file is empty",
 		"send DB orders --file .":                             "is a folder",
 		"send DB orders --file DB.typo":                       "--file: open",
-		"send DB orders --file a b":                           "put the whole value in quotes",
+		"send DB orders --file a b":                           "quotes: --file " + shellWord("a b"),
 		"send DB orders --file a --file b":                    "is a second value",
 		"send DB orders --encoding ansi":                      "such as windows-1252",
 		"delete DB orders --group billing -y --whole-topic":   "excludes --group",
@@ -297,7 +297,7 @@ func TestExamplesUseFlagsThatExist(t *testing.T) {
 				continue
 			}
 			for word := range strings.FieldsSeq(line) {
-				if name, isFlag := strings.CutPrefix(word, "--"); isFlag {
+				if name, isFlag := strings.CutPrefix(word, "--"); isFlag && name != "" {
 					name, _, _ = strings.Cut(name, "=")
 					assert.NotNil(t, cmd.Flag(name), line)
 				}

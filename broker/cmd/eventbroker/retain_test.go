@@ -105,7 +105,8 @@ func TestCreate_WithAHistoryAndAStart(t *testing.T) {
 	}
 	ok(t, f.on("create", "plain", "--order", "partition")...)
 	r := run(t, f.on("create", "plain", "--start", "2d")...)
-	assert.Regexp(t, `(?s)^--start 2d is \d{4}-.*\(2 days ago\).*has not moved plain`, r.err)
+	assert.Regexp(t, `(?s)^--start 2d is \d{4}-.*\(2 days ago\)`, r.err)
+	assert.Contains(t, r.out, "The group plain exists already.\nIt stays where it is")
 	assert.Equal(t, []string{"new"}, f.payloads("plain"))
 }
 
@@ -224,7 +225,7 @@ func TestSeekAndCreate_RefuseTheFuture(t *testing.T) {
 	assert.NoFileExists(t, missing)
 }
 
-func TestSeekAndPeek_WarnOfRecordsThatAreGone(t *testing.T) {
+func TestSeekAndPeek_TellOfRecordsThatAreGone(t *testing.T) {
 	f := newFixture(t, 1, "billing")
 	f.send("", "gone", "kept")
 	f.moveGroup("billing", 0, 1)
@@ -237,6 +238,34 @@ func TestSeekAndPeek_WarnOfRecordsThatAreGone(t *testing.T) {
 	assert.Contains(t, run(t, f.on("peek", "--since", "1d")...).err, "earlier records are gone")
 	assert.NotContains(t, run(t, f.on("peek", "--since", "2h")...).err, "gone")
 	assert.NotContains(t, run(t, f.on("peek", "billing", "--since", "1d")...).err, "gone")
+}
+
+func TestATimeBeforeAllKeptRecordsIsRefused(t *testing.T) {
+	f := newFixture(t, 2, "billing", "mail")
+	f.send("", "gone", "kept")
+	f.moveGroup("billing", 0, 2)
+	f.moveGroup("mail", 0, 1)
+	before := f.status()
+	for flag, args := range map[string][]string{
+		"--to":    f.seekArgs("billing", "--to", "1d", "--yes"),
+		"--start": f.on("create", "report", "--start", "1d", "--order", "key", "--id-window", "5h"),
+	} {
+		r := run(t, args...)
+		assert.Equal(t, exitUsage, r.code)
+		assert.Contains(t, r.err, "write "+flag+" oldest")
+	}
+	ok(t, f.seekArgs("billing", "--to", "1d", "--partition", "1", "--yes")...) // it has lost nothing
+	assert.Equal(t, before, f.status())
+
+	r := run(t, f.seekArgs("mail", "--to", "2h", "--yes")...)
+	assert.Contains(t, r.out, "skip 1 record")
+	assert.NotContains(t, r.err, "gone")
+
+	_, err := f.Send(t.Context(), "orders", "old", event.SendOptions{Partition: new(1), Time: f.then})
+	require.NoError(t, err)
+	r = run(t, f.seekArgs("mail", "--to", "2h", "--yes")...)
+	assert.Contains(t, r.out, "skip 1 record")
+	assert.Contains(t, r.err, "orders has no history", "partition 0 may have lost later records")
 }
 
 func TestPeek_IntoTheHistory(t *testing.T) {

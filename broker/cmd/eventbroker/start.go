@@ -102,7 +102,11 @@ func (a *app) checkStart(t *target, flag string, start event.Start, only *int) e
 		if err != nil {
 			return err
 		}
-		hasEarlier = hasEarlier || first > oldest
+		unsettled, err := t.offsetAt(partition, time.Time{}) // the group's window may have more than the topic
+		if err != nil {
+			return err
+		}
+		hasEarlier = hasEarlier || first > oldest || unsettled < oldest
 		mayLackLater = mayLackLater || (first == oldest && oldest > 0)
 	}
 	switch {

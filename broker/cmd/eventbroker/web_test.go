@@ -125,7 +125,9 @@ func TestWeb_BehindAProxyThatKeepsItsPrefix(t *testing.T) {
 
 func TestWeb_BadFlags(t *testing.T) {
 	for flag, want := range map[string]string{
-		"--listen=":               "must look like HOST:PORT",
+		"--listen=":               "--listen is empty",
+		"--listen=127.0.0.1:":     "must look like HOST:PORT",
+		"--listen=:0":             "write 127.0.0.1:0 for this machine",
 		"--metrics-listen=9464":   "must look like HOST:PORT",
 		"--host=https://ops.test": "must be a name or an address",
 	} {

@@ -66,11 +66,13 @@ func checkWords(cmd *cobra.Command, words []string) error {
 	if err := cmdline.CheckWords(cmd.Flags(), words, values); err != nil {
 		return usageError{err}
 	}
-	// A word after a flag's value may be the rest of that value. Most commands then have an argument too many, or a name
-	// that the broker does not know. But any word passes as a payload, or as a name for create.
+	// A word after a flag's value may be the rest of that value. That shows later if the word must name something that
+	// exists. But any word passes as a payload, an id, a new file, or a name for create.
 	for _, use := range cmdline.FlagsBeforeArguments(cmd.Flags(), words) {
-		name := argumentName(cmd, use.Before-1) // Before also counts the name of the command
-		if use.Before > 0 && (name == "PAYLOAD" || cmd.Name() == "create") {
+		index := use.Before - 1 // -1 is the name of the command
+		name := argumentName(cmd, index)
+		mustExist := (index == 0 || name == "TOPIC" || name == "GROUP") && cmd.Name() != "create"
+		if index >= 0 && !mustExist {
 			return usagef("%.40q would be a separate %s; if you mean that, put it before the flag\n%w",
 				address.WithoutPasswords(use.Next[0], words), name, quoteAdvice(use, words))
 		}
@@ -93,5 +95,6 @@ func adviseQuotes(cmd *cobra.Command, words []string) (advice error) {
 func quoteAdvice(use cmdline.FlagUse, words []string) error {
 	whole := address.WithoutPasswords(use.Value+" "+strings.Join(use.Next, " "), words)
 	//nolint:staticcheck // a sentence for the user
-	return fmt.Errorf("If the value of --%s has spaces, write --%[1]s %s", use.Flag.Name, shellWord(whole))
+	return fmt.Errorf("If the value of --%s has spaces, put the whole value in quotes: --%[1]s %s", use.Flag.Name,
+		shellWord(whole))
 }

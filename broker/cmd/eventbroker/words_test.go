@@ -7,13 +7,13 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/spf13/pflag"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
 
-// A flag with a new word for its value fails here, until cmdline knows its kind or this test calls it free text.
 func TestNoFlagTakesHalfAValue(t *testing.T) {
 	const text = "John Smith"
 	values := map[string]string{
@@ -42,16 +42,14 @@ func TestNoFlagTakesHalfAValue(t *testing.T) {
 			word, _ := pflag.UnquoteUsage(flag)
 			require.Contains(t, values, word, name)
 			value := values[word]
-			isRead := !slices.Contains([]string{"", "HOST:PORT", "ORDER"}, word) && !strings.Contains(value, text) &&
-				flag.Value.Type() != "stringArray"
 			before := f.status()
 			r := run(t, slices.Concat(line, []string{"--" + flag.Name}, strings.Fields(value))...)
 			require.Equal(t, exitUsage, r.code, name)
 			assert.Equal(t, before, f.status(), name)
-			if isRead {
-				assert.Contains(t, r.err, "write --"+flag.Name+" "+shellWord(value), name)
+			if word != "" {
+				assert.Contains(t, r.err, "quotes: --"+flag.Name+" "+shellWord(value), name)
 			}
-			if isRead && name != "send --partition" && len(line) > 2 { // the rest takes the place of the last argument
+			if word != "" && len(line) > 2 { // the rest takes the place of the last argument
 				r = run(t, slices.Concat(line[:len(line)-1], []string{"--" + flag.Name}, strings.Fields(value))...)
 				require.Equal(t, exitUsage, r.code, name)
 				assert.Equal(t, before, f.status(), name)
@@ -61,31 +59,86 @@ func TestNoFlagTakesHalfAValue(t *testing.T) {
 }
 
 func TestHalfAValueCreatesNothing(t *testing.T) {
-	path := filepath.Join(t.TempDir(), "new.db")
+	t.Chdir(t.TempDir())
 	for flag, value := range map[string]string{
 		"--max-bytes": "10 GB", "--max-payload": "64 KiB", "--capacity": "100 000", "--start": "yesterday 2 pm",
 		"--id-window": "2 hours",
 	} {
-		r := run(t, slices.Concat([]string{"create", path, "t", flag}, strings.Fields(value+" g"))...)
+		r := run(t, slices.Concat([]string{"create", "new.db", "t", flag}, strings.Fields(value))...)
 		assert.Equal(t, exitUsage, r.code, flag)
-		assert.Contains(t, r.err, "write "+flag+" "+shellWord(value))
-		assert.NoFileExists(t, path)
+		assert.Contains(t, r.err, "quotes: "+flag+" "+shellWord(value))
 	}
+	assert.Equal(t, exitUsage, run(t, "create", "--max-bytes", "10", "GB", "orders", "billing").code)
+	assert.Empty(t, filesHere(t))
+}
+
+func filesHere(t *testing.T) []string {
+	names, err := filepath.Glob("*")
+	require.NoError(t, err)
+	return names
 }
 
 func TestArgumentsMayFollowAValue(t *testing.T) {
 	f := newFixture(t, 2)
 	for _, line := range []string{
-		"create --order key --partitions 2 100", "create --start end mail", "peek --limit 1 100",
-		"send --partition 1 -- 100",
-		"send --partition 1 --wait 1h -- 30m",
+		"--timeout 5s create DB orders 100", "create DB orders --start end -- mail",
+		"--timeout 5s status DB", "status --timeout 5s DB", "peek DB orders --limit 1 100",
+		"send --key k DB orders a", "send DB orders --wait 1h -- 30m", "forget DB orders -y --timeout 5s -- a",
 	} {
-		r := run(t, slices.Insert(strings.Fields(line), 1, f.home, "orders")...)
+		r := run(t, f.words(line)...)
 		assert.Zero(t, r.code, r.err)
 		assert.NotContains(t, r.err, "warning", line)
 	}
 	assert.Equal(t, []string{"100", "mail"}, groupNames(f.status()))
-	assert.Equal(t, []string{"100", "30m"}, f.payloads())
+	assert.ElementsMatch(t, []string{"a", "30m"}, f.payloads())
+}
+
+// words splits a command line, in which DB stands for the broker.
+func (f *fixture) words(line string) []string {
+	words := strings.Fields(line)
+	words[slices.Index(words, "DB")] = f.home
+	return words
+}
+
+func TestLikelySlipsChangeNothing(t *testing.T) {
+	f := newFixture(t, 1, "billing")
+	ok(t, f.on("create", "--id-window", "0")...)
+	f.delay(time.Now().Add(time.Hour), "order", "17")
+	before := f.status()
+	for line, message := range map[string]string{
+		"cancel DB orders order 17 -y":                        "for more than one ID, put -- before the first",
+		"end-delay DB orders -y order -- 17":                  "for more than one ID",
+		"forget DB orders order 17 -y":                        "for more than one ID",
+		"cancel DB orders -y -- order 17 --keep-id":           "--keep-id would be a separate ID",
+		"cancel DB -y -- orders order":                        "TOPIC is missing before --",
+		"cancel DB orders order --keep-id -y":                 "keeps no id",
+		"create DB orders order processing --order key":       "for more than one GROUP",
+		"create DB orders -- mail --order=key":                "--order would be a separate GROUP",
+		"create DB orders --order key --start 2h ago":         "quotes: --start " + shellWord("2h ago"),
+		"create DB orders":                                    "GROUP is missing",
+		"create DB orders --id-window 2h --order key":         "--order needs a GROUP",
+		"create DB orders --id-window 2h --start end":         "--start needs a GROUP",
+		"create DB orders billing --id-window 2h --order key": "is ordered by partition",
+		"retain DB orders --for 7d --for 1h":                  "is a second value",
+		"seek DB orders billing -y --to oldest --to end":      "is a second value",
+		"--timeout 1s status DB --timeout 2s":                 "is a second value",
+		"dead-letters DB orders billing --reason=":            "--reason is empty",
+		"discard DB orders billing -y --reason timed out":     "quotes: --reason " + shellWord("timed out"),
+		"discard DB orders billing -y --reason --":            "--reason needs a value",
+	} {
+		r := run(t, f.words(line)...)
+		assert.Equal(t, exitUsage, r.code, line)
+		assert.Contains(t, r.err, message, line)
+		assert.Equal(t, before, f.status(), line)
+	}
+	assert.NotContains(t, run(t, f.words("status --timeout 5s DB order")...).err, "has spaces")
+}
+
+func TestASuggestedListOfIDsWorks(t *testing.T) {
+	f := newFixture(t, 1)
+	f.delay(time.Now().Add(time.Hour), "a", "b")
+	hint := run(t, f.on("cancel", "--keep-id", "--yes", "--", "a", "b")...).err
+	assert.Equal(t, "Forgot 2 ids.\n", ok(t, append([]string{"--yes"}, paste(t, hint, "forget")...)...))
 }
 
 // In quotes, an empty variable is an empty word. Without quotes, it is no word.

@@ -50,16 +50,19 @@ func TestALocalTimeIsInTheZoneOfTZ(t *testing.T) {
 		{"UTC0", summer, "14:00:00 +00:00"},
 		{"utc", summer, "14:00:00 +00:00"},
 		{"", summer, "14:00:00 +00:00"},
-		{"Mars/Base", summer + " +02:00", "12:00:00 +00:00"},
-		{"Mars/Base", "2h", "(2 h ago)"},
+		{"GMT+01", summer, "14:00:00 -01:00"},
+		{"EST+5EDT+4:00:00", summer, "14:00:00 -04:00"},
 	} {
 		output, err := seek(c.zone, c.to)
 		require.NoError(t, err, output)
 		assert.Contains(t, output, c.want, c.zone)
 	}
 
-	for _, zone := range []string{"Mars/Base", "CST", "CET-1CEST,M3.5.0", ":" + zoneFile + "-missing"} {
-		output, err := seek(zone, "2999-01-01 14:00")
+	for _, zone := range []string{
+		"Mars/Base", "CST", "CET-1CEST,M3.5.0", ":" + zoneFile + "-missing", "GMT+0100", "UTC+0030", "UTC+25",
+		"Etc/UTC+8", "Asia/GMT+8", "GMT +8", "Asia/Shanghai-8", "Europe/Berlin1", "CET-1CEST-0200",
+	} {
+		output, err := seek(zone, "end")
 		require.EqualError(t, err, "exit status 2", output)
 		assert.Contains(t, output, "TZ has the unknown zone")
 	}
