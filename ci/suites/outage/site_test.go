@@ -74,7 +74,10 @@ func (s site) as(user string) string {
 
 // launch starts a replica and does not wait. The flags may name another --server.
 func (s site) launch(flags ...string) *natstest.Process {
-	return s.start(append([]string{replicaProgram(s.t), "--name", "orders", "--server", s.as("replica")}, flags...)...)
+	if !slices.Contains(flags, "--server") {
+		flags = append([]string{"--server", s.as("replica")}, flags...)
+	}
+	return s.start(append([]string{replicaProgram(s.t), "--name", "orders"}, flags...)...)
 }
 
 // create runs --create.

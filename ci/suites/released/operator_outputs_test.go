@@ -11,8 +11,9 @@ import (
 
 // listOperations lists the commands, the routes and the metrics for ids, pauses and a history.
 func (l outputLister) listOperations() {
-	l.createBroker("create past.db orders billing audit --partitions 1 --order partition --id-window 2h --retain 7d --retain-bytes 1MB")
+	l.createBroker("create past.db orders billing --partitions 1 --order partition --id-window 2h --retain 7d --retain-bytes 1MB")
 	for _, line := range []string{
+		"create past.db orders audit --order partition",
 		"create past.db orders --id-window 3h",
 		"send past.db orders first --id a --key k",
 		"send past.db orders again --id a",
@@ -25,7 +26,7 @@ func (l outputLister) listOperations() {
 		"send past.db orders moved --id b --delay 2h --latest",
 		"send past.db orders later --id c --delay 3h",
 		"send past.db orders later --id d --delay 4h",
-		"cancel past.db orders c unknown",
+		"cancel past.db orders -- c unknown",
 		"delayed past.db orders",
 		"seek past.db orders billing --to end",
 		"seek past.db orders audit --to end",

@@ -11,8 +11,9 @@ import (
 // listRecordCommands lists the commands and the flags for single records, for input files and for a repair's scope.
 func (l outputLister) listRecordCommands() {
 	l.write("lines.txt", "heading\ncaf\xe9\ntea\n")
-	l.createBroker("create ids.db orders billing audit")
+	l.createBroker("create ids.db orders billing")
 	for _, line := range []string{
+		"create ids.db orders audit --order key",
 		"send ids.db orders --file lines.txt --encoding windows-1252 --from-line 2",
 		"send ids.db orders --file lines.txt --encoding windows-1252 --whole --id a",
 		"send ids.db orders --file missing.txt",
@@ -26,9 +27,9 @@ func (l outputLister) listRecordCommands() {
 		"find ids.db orders unknown",
 		"cancel ids.db orders 2 --keep-id",
 		"find ids.db orders 2",
-		"end-delay ids.db orders 3 unknown",
+		"end-delay ids.db orders -- 3 unknown",
 		"end-delay ids.db orders --all",
-		"forget ids.db orders a unknown",
+		"forget ids.db orders -- a unknown",
 		"peek ids.db orders --until 2100-01-01T00:00:00Z",
 		"status ids.db",
 		"delete ids.db orders --group audit",
