@@ -257,9 +257,11 @@ func checkSlipsOfReplica(t *testing.T, words []string) {
 	if i := slices.Index(words, "--server"); i >= 0 {
 		words[i+1] = address
 	}
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel() // otherwise a replica that accepts its line would wait for the server
 	for _, s := range slipsOf(words) {
 		line := s.applyTo(words)
-		err := replica.Run(t.Context(), replicaProgram, line[1:], io.Discard)
+		err := replica.Run(ctx, replicaProgram, line[1:], io.Discard)
 		require.Error(t, err, "%q", line)
 		assert.Regexp(t, `needs a value|needs an argument|is empty|must belong to an option|"my" must`, err, "%q", line)
 	}
