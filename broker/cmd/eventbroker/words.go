@@ -94,7 +94,7 @@ func adviseQuotes(cmd *cobra.Command, words []string) (advice error) {
 
 func quoteAdvice(use cmdline.FlagUse, words []string) error {
 	whole := address.WithoutPasswords(use.Value+" "+strings.Join(use.Next, " "), words)
-	//nolint:staticcheck // a sentence for the user
+	//nolint:revive,staticcheck // a sentence for the user
 	return fmt.Errorf("If the value of --%s has spaces, put the whole value in quotes: --%[1]s %s", use.Flag.Name,
 		shellWord(whole))
 }
