@@ -38,7 +38,7 @@ func TestCluster_Commands(t *testing.T) {
 	b, err := natscluster.Connect(t.Context(), server, "shop", 10, natscluster.Options{})
 	require.NoError(t, err)
 	t.Cleanup(func() { assert.NoError(t, b.Close()) })
-	ok(t, "create", address, "orders", "billing", "mail", "report", "shipping", "--order", "partition")
+	ok(t, "create", address, "orders", "--order", "partition", "--", "billing", "mail", "report", "shipping")
 	f := &fixture{b, t, address, time.Now().Add(-3 * time.Hour)}
 	f.makeTrouble()
 	f.checkTrouble(troubleText(t))
@@ -64,7 +64,7 @@ func TestCluster_Commands(t *testing.T) {
 	assert.Contains(t, ok(t, f.on("seek", "mail", "--to", "1h", "--yes")...), "get 2 settled records again")
 	assert.Regexp(t, `mail .* replay .* paused for`, ok(t, "status", f.home))
 	ok(t, "create", f.home, "orders", "--id-window", "2h")
-	ok(t, "send", f.home, "orders", `{"n": 1}`, `{"n": 2}`, `{"n": 1}`, "--id-field", "n", "--delay", "1h")
+	require.Zero(t, f.pipe(asInput(`{"n": 1}`, `{"n": 2}`, `{"n": 1}`), "--id-field", "n", "--delay", "1h").code)
 	ok(t, "cancel", f.home, "orders", "1", "--yes")
 	assert.Equal(t, []string{"2"}, f.delayedIDs())
 	ok(t, f.on("end-delay", "2", "--yes")...)

@@ -115,7 +115,7 @@ func TestCreate(t *testing.T) {
 		ok(t, "create", path, "orders", "billing", "--partitions", "3", "--order", "partition", "--capacity", "7"))
 	assert.JSONEq(t, `{"topic": {"name": "orders", "created": false},
 		"groups": [{"name": "billing", "created": false}, {"name": "mail", "created": true}]}`,
-		ok(t, "create", path, "orders", "billing", "mail", "--order", "partition", "--json"))
+		ok(t, "create", path, "orders", "--order", "partition", "--json", "--", "billing", "mail"))
 	assert.Contains(t, ok(t, "status", path, "--json"), `"partitions":3,"capacity":7`)
 }
 
@@ -146,7 +146,8 @@ func TestSend(t *testing.T) {
 		f.pipe(strings.NewReader("\ufeffa\r\nb\r\n\n \t\nc\r d"), "--partition", "0").out)
 	f.pipe(strings.NewReader("e\r\nf\n"), "--whole", "--partition", "0")
 	assert.Equal(t, []string{"a", "b", "c", " d", "e\r\nf\n"}, f.payloads("--partition", "0"))
-	ok(t, "send", f.home, "orders", "--partition", "1", "--", "-", f.home)
+	ok(t, "send", f.home, "orders", "--partition", "1", "--", "-")
+	ok(t, "send", f.home, "orders", "--partition", "1", "--", f.home)
 	assert.Equal(t, []string{"x", "-", f.home}, f.payloads("--partition", "1"))
 	ok(t, "send", f.home, "orders", "later", "--delay", "150m")
 	assert.Contains(t, ok(t, "status", f.home), "1 (next in 2 h)")

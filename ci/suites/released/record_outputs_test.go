@@ -11,21 +11,25 @@ import (
 // listRecordCommands lists the commands and the flags for single records, for input files and for a repair's scope.
 func (l outputLister) listRecordCommands() {
 	l.write("lines.txt", "heading\ncaf\xe9\ntea\n")
-	l.createBroker("create ids.db orders billing audit")
+	l.createBroker("create ids.db orders billing")
 	for _, line := range []string{
+		"create ids.db orders audit --order key",
 		"send ids.db orders --file lines.txt --encoding windows-1252 --from-line 2",
 		"send ids.db orders --file lines.txt --encoding windows-1252 --whole --id a",
 		"send ids.db orders --file missing.txt",
 		"send ids.db orders again --id a --latest",
-		`send ids.db orders {"n":1} {"n":2} {"n":3} {"n":4} --id-field n --delay 1h`,
+		`send ids.db orders {"n":1} --id-field n --delay 1h`,
+		`send ids.db orders {"n":2} --id-field n --delay 1h`,
+		`send ids.db orders {"n":3} --id-field n --delay 1h`,
+		`send ids.db orders {"n":4} --id-field n --delay 1h`,
 		"find ids.db orders a",
 		"find ids.db orders 1",
 		"find ids.db orders unknown",
 		"cancel ids.db orders 2 --keep-id",
 		"find ids.db orders 2",
-		"end-delay ids.db orders 3 unknown",
+		"end-delay ids.db orders -- 3 unknown",
 		"end-delay ids.db orders --all",
-		"forget ids.db orders a unknown",
+		"forget ids.db orders -- a unknown",
 		"peek ids.db orders --until 2100-01-01T00:00:00Z",
 		"status ids.db",
 		"delete ids.db orders --group audit",
@@ -51,7 +55,9 @@ func (l outputLister) listRejections() {
 		"find window.db orders 1",
 		"redeliver window.db orders billing --number 5",
 		"discard window.db orders billing --all",
-		`send window.db mails {"n":1} {"n":2} {"n":3} --id-field n --delay 1h`,
+		`send window.db mails {"n":1} --id-field n --delay 1h`,
+		`send window.db mails {"n":2} --id-field n --delay 1h`,
+		`send window.db mails {"n":3} --id-field n --delay 1h`,
 	} {
 		l.command(line)
 	}
