@@ -71,7 +71,7 @@ func TestSend_TakesIDsFromAField(t *testing.T) {
 		` `:                    "at column 2, it ends too early",
 		`{“n”: 1}`:             "at column 2, invalid character '“'",
 		"{\n n: 1}":            "at line 2, column 2, invalid character 'n'",
-		`[{"n": 1}]`:           "convert the array to lines",
+		`[{"n": 1}]`:           "it is an array",
 		`text`:                 "not a JSON object",
 		`null`:                 "not a JSON object",
 		`["n"]`:                "not a JSON object",

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"strings"
 	"unicode/utf8"
+
+	"github.com/eventbroker/eventbroker/broker/internal/payloads"
 )
 
 // fieldOf returns a field of a JSON object as an id or a key. flag is the flag that names the field. A number keeps its
@@ -36,37 +38,12 @@ func fieldOf(payload, field, flag string) (string, error) {
 
 // whyNoObject explains the result of decoding a payload as an object.
 func whyNoObject(payload string, err error) string {
-	if strings.HasPrefix(strings.TrimSpace(payload), "[") {
-		return "it begins like an array; " + arrayAdvice
+	if !errors.As(err, new(*json.SyntaxError)) {
+		return "it is an array or a single value"
 	}
-	syntax, isMalformed := errors.AsType[*json.SyntaxError](err)
-	if !isMalformed {
-		return "it is a single value"
+	m := payloads.FindMistake(payload)
+	if m.Line > 1 {
+		return fmt.Sprintf("at line %d, column %d, %s", m.Line, m.Column, m.Cause)
 	}
-	// With a space at the end, an error in the last byte differs from an early end.
-	padded := []byte(payload + " ")
-	errors.As(json.Unmarshal(padded, new(json.RawMessage)), &syntax)
-	_, size := utf8.DecodeLastRune(padded[:syntax.Offset]) // the offset is behind the wrong character
-	before := payload[:int(syntax.Offset)-size]
-	rest := payload[len(before):]
-	place := fmt.Sprintf("column %d", 1+utf8.RuneCountInString(before[strings.LastIndex(before, "\n")+1:]))
-	if lines := strings.Count(before, "\n"); lines > 0 {
-		place = fmt.Sprintf("line %d, %s", lines+1, place)
-	}
-	return fmt.Sprintf("at %s, %s", place, syntaxCause(before, rest, syntax))
-}
-
-// syntaxCause names the mistake between the valid beginning of a JSON text and its rest.
-func syntaxCause(before, rest string, syntax *json.SyntaxError) string {
-	next, _ := utf8.DecodeRuneInString(rest)
-	switch {
-	case rest == "":
-		return "it ends too early"
-	case strings.HasPrefix(rest, "NaN") || strings.HasPrefix(rest, "Infinity"):
-		return "JSON allows neither NaN nor Infinity; write null or a string"
-	case strings.TrimSpace(rest) == ",",
-		strings.HasSuffix(strings.TrimSpace(before), ",") && strings.ContainsRune("}]", next):
-		return "JSON allows no trailing comma"
-	}
-	return syntax.Error()
+	return fmt.Sprintf("at column %d, %s", m.Column, m.Cause)
 }

@@ -163,7 +163,7 @@ func TestSend_StopsAtTheFirstFailure(t *testing.T) {
 	}
 	check(f.pipe(strings.NewReader("a\x00\n\x00")), "UTF-16 without a byte order mark")
 	check(f.pipe(strings.NewReader("caf\xe9\n")), "--encoding windows-1252")
-	check(f.pipe(strings.NewReader("\n{\n  \"id\": 7\n}\n")), "add --whole")
+	check(f.pipe(strings.NewReader("\n{\n  \"id\": 7\n")), "it ends too early")
 	check(f.pipe(strings.NewReader("\xff\xfe\x00\xd8a\x00\n\x00")), "begins as UTF-16, but is damaged")
 	check(f.pipe(io.MultiReader(strings.NewReader("a\nhalf"), iotest.ErrReader(io.ErrUnexpectedEOF))),
 		"Sent 1 record, and nothing from line 2 on.")

@@ -14,6 +14,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/figure"
+	"github.com/eventbroker/eventbroker/broker/internal/payloads"
 )
 
 // sendFlags are the flags of send.
@@ -31,15 +32,20 @@ func (a *app) sendCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "send BROKER TOPIC [PAYLOAD]",
 		Short: "send records from an argument, a file or standard input",
-		Long: `send makes a record of PAYLOAD. Without one, it makes a record of each
-line of --file or of standard input, and skips blank lines. Put -- before a PAYLOAD
-that follows a flag's value, begins with -, or is the name of a file or a group.
+		Long: `send makes a record of PAYLOAD. Put -- before a PAYLOAD that follows a flag's
+value, begins with -, or is the name of a file or a group.
 
-send checks a whole file first, and sends nothing if a line is unreadable, too
-long, or without its --id-field or --key-field. From standard input or a pipe,
-it sends each line as it arrives. At the first record that fails, it stops and
-says where to continue. It warns if the lines look like one JSON array, or like
-a table with a title row.
+Without a PAYLOAD, send reads --file or standard input, and makes a record of
+  - each line that is not blank, with its bytes unchanged
+  - each indented JSON object, without the spaces and line ends between its parts
+  - each item, if the whole input is one JSON array; --from-line then counts items
+It refuses malformed JSON, and a table such as CSV, which you must convert first.
+With --header content-type=text/plain, each line is a record, whatever it looks like.
+
+send checks a whole file first, and sends nothing if a record is unreadable, too
+long, or without its --id-field or --key-field. From a pipe, it sends each line as
+it arrives; only an array at the beginning waits for what follows. At the first
+record that fails, it stops and says where to continue.
 
 Lines that have already arrived go in batches of up to 1,024, which share a wait
 for the disk. If the outcome of a batch is unknown, either all its lines were
@@ -58,6 +64,7 @@ its partition, the new record is sent, too.
 Text is UTF-8, or UTF-16 with a byte order mark. Lines may end with LF, CR LF or CR.
   - Other text needs --encoding, for example windows-1252 for Excel's "ANSI", or
     utf-16le. A byte order mark overrides that flag. UTF-32 is not supported.
+  - The mark or --encoding states how all of the input was saved; send decodes it so.
   - --whole without --encoding sends the bytes unchanged if they come from standard
     input, or if the broker has the option binary.`,
 		Example: `  eventbroker send orders.db orders '{"id": 7}' --key customer-3
@@ -92,7 +99,7 @@ Text is UTF-8, or UTF-16 with a byte order mark. Lines may end with LF, CR LF or
 				if f.input.payload == "" && a.interactive {
 					fmt.Fprintln(a.err, "Reading standard input; end it with "+endOfInput+".")
 				}
-				return a.send(cmd.Context(), t, &f, a.in)
+				return a.sendStandardInput(cmd.Context(), t, &f)
 			})
 		},
 	}
@@ -126,6 +133,9 @@ func (f *sendFlags) check(cmd *cobra.Command) error {
 		case len(f.headers) == 1 && headerList.MatchString(header):
 			return usagef("--header %q looks like several headers; repeat --header for each\n"+
 				"If the comma belongs to the value, add any second --header", header)
+		}
+		if strings.EqualFold(name, "content-type") && strings.HasPrefix(strings.ToLower(value), "text/plain") {
+			f.input.isPlain = true
 		}
 		f.options.Headers = append(f.options.Headers, event.Header{Name: name, Value: value})
 	}
@@ -187,11 +197,7 @@ func (a *app) send(ctx context.Context, t *target, f *sendFlags, source io.Reade
 	defer stopReading()
 	b := newBatcher(t, f)
 	source = &readAhead{ctx: ctx, source: source, beforeWait: func() error { return b.flush(ctx) }}
-	var first []string
-	end, err := f.input.forEach(ctx, source, func(payload string, at inputPosition) error {
-		if len(first) < 2 {
-			first = append(first, payload)
-		}
+	end, err := f.input.forEach(ctx, source, func(payload string, at payloads.Position) error {
 		return b.add(ctx, payload, at)
 	})
 	// The lines before a bad line are still sent. If one of them fails, it is the first failure.
@@ -202,20 +208,23 @@ func (a *app) send(ctx context.Context, t *target, f *sendFlags, source io.Reade
 		return err
 	}
 	if b.failure != nil {
-		err = a.sendFailed(b.result, f, b.failure, max(b.failure.at.number, f.input.fromLine))
+		next := max(b.failure.at.Number, f.input.fromLine)
+		if b.result.accepted == 0 && b.failure.last == 0 { // a table or an array is refused with the lines before the cause
+			next = f.input.fromLine
+		}
+		err = a.sendFailed(b.result, f, b.failure, next)
 		if errors.Is(err, broker.ErrFull) && f.options.Delay == 0 && !f.options.Latest && f.options.Timeout == 0 {
 			err = fmt.Errorf("%w\nTo wait for room, add for example --wait 1m", err)
 		}
 		return err
 	}
-	if end.number < f.input.fromLine-1 {
+	if end.Number < f.input.fromLine-1 {
 		return usagef("--from-line is %d, but the input has only %s; nothing was sent", f.input.fromLine,
-			figure.Count(end.number, "line"))
+			figure.Count(end.Number, f.input.unit(end)))
 	}
 	result := b.result
-	result.EmptyLines = end.blank
+	result.EmptyLines = end.Blank
 	a.report(result, "%s", result.describe(t.topic, f))
 	a.printDuplicatesHint(t, &result)
-	a.warnOfShape(&f.input, first)
 	return nil
 }

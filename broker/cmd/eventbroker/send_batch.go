@@ -8,6 +8,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/payloads"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -33,7 +34,7 @@ type batcher struct {
 type inputRecord struct {
 	payload string
 	options event.SendOptions
-	at      inputPosition
+	at      payloads.Position
 }
 
 func newBatcher(t *target, f *sendFlags) *batcher {
@@ -46,7 +47,7 @@ func newBatcher(t *target, f *sendFlags) *batcher {
 }
 
 // add adds a record, and sends the batch if that is full.
-func (b *batcher) add(ctx context.Context, payload string, at inputPosition) error {
+func (b *batcher) add(ctx context.Context, payload string, at payloads.Position) error {
 	o, err := b.flags.optionsFor(payload)
 	if err != nil {
 		return err
@@ -77,7 +78,7 @@ func (b *batcher) flush(ctx context.Context) error {
 		case len(records) > 1 && maySucceedWithFewer(err):
 			b.perCall = len(records) / 2
 		default:
-			b.failure = &sendFailure{cause: err, at: records[0].at, last: records[len(records)-1].at.number}
+			b.failure = &sendFailure{cause: err, at: records[0].at, last: records[len(records)-1].at.Number}
 		}
 	}
 	if b.failure != nil {

@@ -9,10 +9,10 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/payloads"
 )
 
-// sendFile sends the file of --file. It first reads a regular file to its end, so that a bad line does not leave the
-// file half sent.
+// sendFile sends the file of --file.
 func (a *app) sendFile(ctx context.Context, t *target, f *sendFlags) error {
 	path := f.input.path
 	info, err := os.Stat(path)
@@ -20,7 +20,7 @@ func (a *app) sendFile(ctx context.Context, t *target, f *sendFlags) error {
 	case err != nil: // Open names the cause
 	case info.IsDir():
 		return usagef("--file %q is a folder", path)
-	case !info.Mode().IsRegular() || info.Size() == 0: // a pipe can be read only once, and /proc tells no sizes
+	case !canBeReadTwice(info):
 		stream := openInBackground(path)
 		defer stream.Close() //nolint:errcheck // always nil
 		return a.send(ctx, t, f, stream)
@@ -30,30 +30,53 @@ func (a *app) sendFile(ctx context.Context, t *target, f *sendFlags) error {
 		return usagef("--file: %w", err)
 	}
 	defer file.Close() //nolint:errcheck // only read
-	size, err := file.Seek(0, io.SeekEnd)
+	return a.checkAndSend(ctx, t, f, file, path)
+}
+
+// sendStandardInput sends the PAYLOAD or standard input, which may be a file, too.
+func (a *app) sendStandardInput(ctx context.Context, t *target, f *sendFlags) error {
+	if file := fileOf(a.in); file != nil && f.input.payload == "" {
+		if info, err := file.Stat(); err == nil && canBeReadTwice(info) {
+			return a.checkAndSend(ctx, t, f, file, "standard input")
+		}
+	}
+	return a.send(ctx, t, f, a.in)
+}
+
+// canBeReadTwice reports false for a pipe, and for a file in /proc, which tells no size.
+func canBeReadTwice(info os.FileInfo) bool { return info.Mode().IsRegular() && info.Size() > 0 }
+
+// checkAndSend sends the rest of a file. It first reads it to its end, so that a bad line does not leave it half sent.
+func (a *app) checkAndSend(ctx context.Context, t *target, f *sendFlags, file *os.File, name string) error {
+	start, err := file.Seek(0, io.SeekCurrent) // a script may have read the first lines
 	if err != nil {
 		return err
 	}
-	content := func() io.Reader { return io.NewSectionReader(file, 0, size) }
-	if n, err := f.dryRun(ctx, t, content()); err != nil {
-		failure := &sendFailure{cause: err, at: inputPosition{number: n}}
-		return fmt.Errorf("%s: %w", path, a.sendFailed(f.newResult(), f, failure, f.input.fromLine))
+	end, err := file.Seek(0, io.SeekEnd)
+	if err != nil {
+		return err
+	}
+	content := func() io.Reader { return io.NewSectionReader(file, start, end-start) }
+	if at, err := f.dryRun(ctx, t, content()); err != nil {
+		at.Blank = 0
+		failure := &sendFailure{cause: err, at: at}
+		return fmt.Errorf("%s: %w", name, a.sendFailed(f.newResult(), f, failure, f.input.fromLine))
 	}
 	return a.send(ctx, t, f, content())
 }
 
 // dryRun returns the first line that the target would refuse as invalid. It asks a broker in memory with the same
 // limits, which is full after one record, but still validates the others.
-func (f *sendFlags) dryRun(ctx context.Context, t *target, source io.Reader) (line int, _ error) {
+func (f *sendFlags) dryRun(ctx context.Context, t *target, source io.Reader) (at payloads.Position, _ error) {
 	b, err := event.New(1, f.input.limits)
 	if err != nil {
-		return 0, err
+		return at, err
 	}
 	defer b.Close() //nolint:errcheck // always nil in memory
 	if _, err := b.Create(t.topic, t.status.Partitions); err != nil {
-		return 0, err
+		return at, err
 	}
-	at, err := f.input.forEach(ctx, source, func(payload string, _ inputPosition) error {
+	return f.input.forEach(ctx, source, func(payload string, _ payloads.Position) error {
 		options, err := f.optionsFor(payload)
 		if err != nil {
 			return err
@@ -64,7 +87,6 @@ func (f *sendFlags) dryRun(ctx context.Context, t *target, source io.Reader) (li
 		}
 		return nil
 	})
-	return at.number, err
 }
 
 // openInBackground returns the content of a file. Opening a named pipe waits for its writer, and must not hold up

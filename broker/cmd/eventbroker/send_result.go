@@ -8,6 +8,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/admin"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/internal/figure"
+	"github.com/eventbroker/eventbroker/broker/internal/payloads"
 )
 
 // A sendResult says how far send got.
@@ -17,9 +18,9 @@ type sendResult struct {
 	EmptyLines int    `json:"empty_lines"`
 	Partition  *int   `json:"partition"`  // the partition of the last record; for a duplicate, of its first send
 	Offset     *int64 `json:"offset"`     // the offset of that record; nil if it was delayed
-	StoppedAt  *int   `json:"stopped_at"` // the number of the line or argument that has failed, from 1
-	Uncertain  bool   `json:"uncertain"`  // whether that line or argument may have been sent
-	// UncertainThrough is the last line of an uncertain batch. It is 0 for a single record.
+	StoppedAt  *int   `json:"stopped_at"` // the number of the line or item that has failed, from 1
+	Uncertain  bool   `json:"uncertain"`  // whether that line or item may have been sent
+	// UncertainThrough is the last line or item of an uncertain batch. It is 0 for a single record.
 	UncertainThrough int `json:"uncertain_through,omitempty"`
 
 	accepted    int    // the records that were sent or are duplicates
@@ -96,14 +97,14 @@ func (a *app) printDuplicatesHint(t *target, r *sendResult) {
 // A sendFailure is the error of a line or payload, or of the batch that begins with it.
 type sendFailure struct {
 	cause error
-	at    inputPosition
+	at    payloads.Position
 	last  int // the number of the last line or payload of the call; 0 if no call has failed
 }
 
 // sendFailed returns the error for a failure. next is the first line or payload that is still to be sent.
 func (a *app) sendFailed(result sendResult, f *sendFlags, failure *sendFailure, next int) error {
-	unit, n := f.input.unit(), failure.at.number
-	result.EmptyLines = failure.at.blank
+	unit, n := f.input.unit(failure.at), failure.at.Number
+	result.EmptyLines = failure.at.Blank
 	result.StoppedAt = &next
 	result.Uncertain = errors.Is(failure.cause, broker.ErrUnknownOutcome)
 	if result.Uncertain && failure.last > n {
@@ -117,7 +118,7 @@ func (a *app) sendFailed(result sendResult, f *sendFlags, failure *sendFailure, 
 	if result.accepted > result.Sent {
 		progress += " (skipped " + figure.Count(*result.Duplicates, "duplicate") + ")"
 	}
-	uncertain, id, it := fmt.Sprintf("%s %d", unit, n), "its id makes", "that line"
+	uncertain, id, it := fmt.Sprintf("%s %d", unit, n), "its id makes", "that "+unit
 	if result.UncertainThrough != 0 {
 		uncertain = fmt.Sprintf("the batch of %ss %d through %d", unit, n, failure.last)
 		id, it = "its ids make", "that batch"
@@ -129,13 +130,13 @@ func (a *app) sendFailed(result sendResult, f *sendFlags, failure *sendFailure, 
 	case result.Uncertain:
 		progress += fmt.Sprintf(". Whether %s was sent is unknown, so check with peek; nothing after it was sent.",
 			uncertain)
-	case next == 1 && f.input.hasFile():
+	case next == 1 && (f.input.hasLines() || f.input.hasFile()):
 		progress = "Nothing was sent."
 	default:
 		progress += fmt.Sprintf(", and nothing from %s %d on.", unit, next)
 	}
 	if f.input.hasLines() && next > 1 {
-		progress += fmt.Sprintf("\nTo continue with the same lines, add --from-line %d", next)
+		progress += fmt.Sprintf("\nTo continue with the same %ss, add --from-line %d", unit, next)
 		if result.Uncertain && !mayRepeat {
 			progress += fmt.Sprintf(", or %d if %s was sent", failure.last+1, it)
 		}
