@@ -91,8 +91,10 @@ func (a *arrayText) explain(read string) error {
 	if a.err != nil && !errors.Is(a.err, io.EOF) {
 		return a.err
 	}
-	m := FindMistake(read + strings.TrimRight(string(a.decoder.UnreadBuffer()), blanks))
-	return fmt.Errorf("the array is not valid JSON: in line %d, %s\n%s", a.line()+m.Line-1, m.Cause, plainAdvice)
+	line := a.line()
+	more, _ := io.ReadAll(io.LimitReader(a, 16)) // the buffer may end inside a word such as Infinity
+	m := FindMistake(read + strings.TrimRight(string(a.decoder.UnreadBuffer())+string(more), blanks))
+	return fmt.Errorf("the array is not valid JSON: in line %d, %s\n%s", line+m.Line-1, m.Cause, plainAdvice)
 }
 
 // checkEnd reads the closing bracket, and fails if more than blanks follow.

@@ -22,26 +22,27 @@ var (
 	// notTitle matches a value, a setting, a time, JSON or a sentence.
 	notTitle = regexp.MustCompile(`^[-+]?\d[\d.,:/-]*(\s|$)|=|\d:\d|[{}]|(\S+\s+){8}`)
 
-	indentedJSON = regexp.MustCompile(`(?m)^(\{\n\s+"|\[\n\s*[{"]|\[\{")`)
+	// lateJSON matches an indented value, an array of objects, and JSON Lines after a comment or a fence of Markdown.
+	lateJSON = regexp.MustCompile(`(?m)^(\{\n\s+"|\[\n\s*[{"]|\[\{")|\A\s*((#|//|\x60{3}).*\n+)+\{"`)
 )
 
 // checkText refuses the first lines of an input if they are no records. It returns the line that shows the cause.
 func (o Options) checkText(lines []string) (line int, _ error) {
-	sample := strings.Join(lines, "\n")
 	if found := separatorLine.FindStringSubmatch(lines[0]); found != nil {
 		return 1, tableError("it begins with "+lines[0], rune(found[1][0]))
 	}
 	for _, separator := range "\t;," { // the cells of the first two often have commas
-		if line, cause := findTable(sample, separator); cause != "" {
+		if line, cause := findTable(lines, separator); cause != "" {
 			return line, tableError(cause, separator)
 		}
 	}
 	if o.hasExtension(".csv", ".tsv") {
 		return 1, tableError("its name ends with "+filepath.Ext(o.Name), 0)
 	}
-	if found := indentedJSON.FindStringIndex(sample); found != nil {
+	sample := strings.Join(lines, "\n")
+	if found := lateJSON.FindStringIndex(sample); found != nil {
 		return 1 + strings.Count(sample[:found[0]], "\n"),
-			fmt.Errorf("JSON begins here, but text stands before it; delete that text\n%s", plainAdvice)
+			fmt.Errorf("the input has JSON, but text stands before it; delete that text\n%s", plainAdvice)
 	}
 	return 0, nil
 }
@@ -58,9 +59,9 @@ func tableError(cause string, separator rune) error {
 }
 
 // findTable returns the line and the cause if the sample has a title row, or a cell with a line break.
-func findTable(sample string, separator rune) (line int, cause string) {
+func findTable(sample []string, separator rune) (line int, cause string) {
 	const mostCaptions = 10 // rows above the title row
-	reader := csv.NewReader(strings.NewReader(sample))
+	reader := csv.NewReader(strings.NewReader(strings.Join(sample, "\n")))
 	reader.Comma, reader.FieldsPerRecord, reader.LazyQuotes = separator, -1, true
 	var table [][]string
 	var lines []int // of each row
@@ -76,7 +77,7 @@ func findTable(sample string, separator rune) (line int, cause string) {
 		switch {
 		case mayBeTitle && isTitleRow(row, table[i+1:]):
 			return lines[i], "this line has the titles of its columns"
-		case len(row) > 1 && !isSpaced(row) && strings.Contains(strings.Join(row, ""), "\n"):
+		case len(row) > 1 && !isSpaced(row) && endsInsideCell([]byte(sample[lines[i]-1])):
 			return lines[i], "this row has a line break in a cell"
 		}
 	}
