@@ -105,12 +105,13 @@ func (l *Lines) split(data []byte, atEOF bool) (advance int, token []byte, _ err
 // findEnd returns the index of the CR or LF that ends the line, or -1.
 func (l *Lines) findEnd(data []byte) int {
 	for {
-		i := bytes.IndexAny(data[l.searched:], "\r\n")
-		if i < 0 {
+		line, _, hasLF := bytes.Cut(data[l.searched:], []byte("\n")) // two searches are faster than IndexAny
+		line, _, hasCR := bytes.Cut(line, []byte("\r"))
+		if !hasLF && !hasCR {
 			l.searched = len(data)
 			return -1
 		}
-		end := l.searched + i
+		end := l.searched + len(line)
 		if data[end] == '\n' || l.Nesting == nil {
 			return end
 		}
