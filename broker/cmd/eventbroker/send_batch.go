@@ -65,6 +65,7 @@ func (b *batcher) add(ctx context.Context, payload string, at payloads.Position)
 
 // flush sends the pending records. If it fails, it sets the failure.
 func (b *batcher) flush(ctx context.Context) error {
+	emptied := b.pending[:0]
 	for len(b.pending) > 0 && b.failure == nil {
 		records := b.pending[:min(len(b.pending), b.perCall)]
 		receipts, err := b.send(ctx, records)
@@ -84,7 +85,7 @@ func (b *batcher) flush(ctx context.Context) error {
 	if b.failure != nil {
 		return b.failure.cause
 	}
-	b.bytes = 0
+	b.pending, b.bytes = emptied, 0
 	return nil
 }
 

@@ -76,7 +76,13 @@ func (f *sendFlags) dryRun(ctx context.Context, t *target, source io.Reader) (at
 	if _, err := b.Create(t.topic, t.status.Partitions); err != nil {
 		return at, err
 	}
+	longest := -1
 	return f.input.forEach(ctx, source, func(payload string, _ payloads.Position) error {
+		// Asking the broker is slow. The text is checked already, so with equal options only a greater length can fail.
+		if f.idField == "" && f.keyField == "" && len(payload) <= longest {
+			return nil
+		}
+		longest = len(payload)
 		options, err := f.optionsFor(payload)
 		if err != nil {
 			return err
