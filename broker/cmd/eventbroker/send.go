@@ -209,7 +209,8 @@ func (a *app) send(ctx context.Context, t *target, f *sendFlags, source io.Reade
 	}
 	if b.failure != nil {
 		next := max(b.failure.at.Number, f.input.fromLine)
-		if b.result.accepted == 0 && b.failure.last == 0 { // a table or an array is refused with the lines before the cause
+		// The refusal of a table or an array also leaves out the lines before its cause.
+		if b.result.accepted == 0 && b.failure.last == 0 {
 			next = f.input.fromLine
 		}
 		err = a.sendFailed(b.result, f, b.failure, next)
