@@ -82,7 +82,7 @@ Text is UTF-8, or UTF-16 with a byte order mark. Lines may end with LF, CR LF or
 				f.input.payload = args[2]
 			}
 			f.input.isRedirected = a.redirected
-			err := cmp.Or(f.input.checkFlags(cmd.Flags().Changed), f.check(cmd), f.checkKeys(cmd), f.checkIDs(cmd))
+			err := cmp.Or(f.input.checkFlags(cmd.Flags().Changed), f.check(cmd), f.checkKeysAndIDs())
 			if err != nil {
 				return err
 			}
@@ -145,31 +145,14 @@ func (f *sendFlags) check(cmd *cobra.Command) error {
 	return nil
 }
 
-// checkKeys validates the flags for keys.
-func (f *sendFlags) checkKeys(cmd *cobra.Command) error {
-	given := cmd.Flags().Changed
+// checkKeysAndIDs validates the flags for keys and ids.
+func (f *sendFlags) checkKeysAndIDs() error {
 	switch {
-	case given("key") && given("key-field"):
+	case f.options.Key != "" && f.keyField != "":
 		return usagef("--key excludes --key-field")
-	case given("key") && f.options.Key == "":
-		return usagef("--key is empty; leave it out to send without a key")
-	case given("key-field") && f.keyField == "":
-		return usagef("--key-field is empty; leave it out to send without keys")
-	}
-	return nil
-}
-
-// checkIDs validates the flags for ids. An empty value is perhaps a variable of the shell that is not set.
-func (f *sendFlags) checkIDs(cmd *cobra.Command) error {
-	given := cmd.Flags().Changed
-	switch {
-	case given("id") && given("id-field"):
+	case f.options.ID != "" && f.idField != "":
 		return usagef("--id excludes --id-field")
-	case given("id") && f.options.ID == "":
-		return usagef("--id is empty; leave it out to send without an id")
-	case given("id-field") && f.idField == "":
-		return usagef("--id-field is empty; leave it out to send without ids")
-	case given("id") && f.input.hasLines():
+	case f.options.ID != "" && f.input.hasLines():
 		return usagef("--id names one record, so it needs a PAYLOAD or --whole; for more records, see --id-field")
 	case f.options.Latest && !f.hasIDs():
 		return usagef("--latest needs --id or --id-field")

@@ -47,8 +47,6 @@ func (in *sendInput) checkFlags(given func(flag string) bool) (err error) {
 	switch {
 	case in.fromLine < 1:
 		return usagef("--from-line must be at least 1")
-	case given("file") && in.path == "":
-		return usagef("--file is empty; leave it out to read standard input")
 	case in.payload != "" && given("file"):
 		return usagef("--file takes one file and no PAYLOAD, but %q is left over; put a value with spaces in quotes",
 			in.payload)
