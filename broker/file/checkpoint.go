@@ -146,7 +146,11 @@ func (s *saver) save(local *localState) (next epoch, err error) {
 		Time:        local.saved.Time,
 		HighestTime: local.saved.HighestTime,
 	}
-	if saved.State, err = local.machine.Save(s); err != nil {
+	save := local.machine.Save
+	if s.copyFrom != nil {
+		save = local.machine.SaveCopy
+	}
+	if saved.State, err = save(s); err != nil {
 		return next, err
 	}
 	saved.Used = newSpace(s.used)

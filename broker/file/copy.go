@@ -114,11 +114,8 @@ type foreignMachine struct {
 	blocks remote.BlockReader
 }
 
-func (m foreignMachine) Save(to remote.BlockWriter) ([]byte, error) {
-	if _, isDry := to.(dryRun); !isDry {
-		to = blockCopier{to, m.blocks}
-	}
-	return m.FileMachine.Save(to)
+func (m foreignMachine) SaveCopy(to remote.BlockWriter) ([]byte, error) {
+	return m.FileMachine.SaveCopy(blockCopier{to, m.blocks})
 }
 
 // A blockCopier keeps a block by writing it anew.

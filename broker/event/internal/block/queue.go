@@ -81,7 +81,7 @@ func (q *Queue) Extend(w *Writer, count int, appendItem func(dst []byte, i int) 
 		kept = kept[:last]
 	}
 	extended := Queue{First: q.First, End: q.End + int64(count), Blocks: make([]Span, 0, len(kept)+1)}
-	if len(kept) > 0 && w.Plan.Thins(kept[0].Block) {
+	if len(kept) > 0 && w.Plan.Thins(kept[0].Block, kept[0].First == q.First) {
 		extended.Blocks = append(extended.Blocks, q.thinFirst(w)...)
 		kept = kept[1:]
 	} else if len(kept) > 0 {
@@ -92,14 +92,30 @@ func (q *Queue) Extend(w *Writer, count int, appendItem func(dst []byte, i int) 
 		extended.Blocks = append(extended.Blocks, s)
 	}
 	rewritten := int(q.End - first)
-	span := Span{First: first}
-	w.Write(rewritten+count, func(dst []byte, i int) []byte {
-		item := len(dst)
+	extended.Blocks = w.appendSpans(extended.Blocks, first, rewritten+count, func(dst []byte, i int) []byte {
 		if i < rewritten {
-			dst = append(dst, Must(q.At(w.From, first+int64(i)))...)
-		} else {
-			dst = appendItem(dst, i-rewritten)
+			return append(dst, Must(q.At(w.From, first+int64(i)))...)
 		}
+		return appendItem(dst, i-rewritten)
+	})
+	return extended
+}
+
+// thinFirst writes the queue's items of the first block into new blocks, and returns these.
+func (q *Queue) thinFirst(w *Writer) []Span {
+	return w.appendSpans(nil, q.First, int(q.Blocks[0].End()-q.First), func(dst []byte, i int) []byte {
+		item := Must(q.At(w.Plan, q.First+int64(i)))
+		w.Plan.Spend(len(item))
+		return append(dst, item...)
+	})
+}
+
+// appendSpans is [Writer.Write] for the items of a queue from the number first on. It appends their blocks to spans.
+func (w *Writer) appendSpans(spans []Span, first int64, count int, appendItem func(dst []byte, i int) []byte) []Span {
+	span := Span{First: first}
+	w.Write(count, func(dst []byte, i int) []byte {
+		item := len(dst)
+		dst = appendItem(dst, i)
 		if w.Describe != nil {
 			w.Describe(&span, dst[item:])
 		}
@@ -107,22 +123,8 @@ func (q *Queue) Extend(w *Writer, count int, appendItem func(dst []byte, i int) 
 	}, func(b remote.Block, items int) {
 		span.Block = b
 		span.Count = items
-		extended.Blocks = append(extended.Blocks, span)
+		spans = append(spans, span)
 		span = Span{First: span.End()}
-	})
-	return extended
-}
-
-// thinFirst writes the queue's items of the first block into new blocks, and returns these. It is not for a log.
-func (q *Queue) thinFirst(w *Writer) (spans []Span) {
-	next := q.First
-	w.Write(int(q.Blocks[0].End()-q.First), func(dst []byte, i int) []byte {
-		item := Must(q.At(w.Plan, q.First+int64(i)))
-		w.Plan.Spend(len(item))
-		return append(dst, item...)
-	}, func(b remote.Block, items int) {
-		spans = append(spans, Span{Block: b, First: next, Count: items})
-		next += int64(items)
 	})
 	return spans
 }

@@ -7,8 +7,10 @@ package snapshot
 
 import (
 	"cmp"
+	"iter"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
@@ -48,7 +50,9 @@ func writeTopic(
 	written.Letters = map[string]*stored.DeadLetterBlocks{}
 	groups := slices.Sorted(maps.Keys(t.Groups))
 	for i := range t.Partitions {
-		writeEntries(entriesOf(t, groups, i), written.Log(i), w)
+		for entries := range batchesOf(entriesOf(t, groups, i), w) {
+			writeEntries(entries, written.Log(i), w)
+		}
 	}
 	delayed := delayedIDs(t)
 	reader := &topicReader{topic: t, blocks: written, from: w.From}
@@ -66,6 +70,9 @@ func writeTopic(
 	}
 	for _, name := range groups {
 		g := t.Groups[name]
+		if w.Plan.IsForCopy() {
+			g.Tally = reader.copiedCounters(name, old.Letters[name])
+		}
 		if blocks := writeDeadLetters(&g, old.Letters[name], w, level); blocks != nil {
 			written.Letters[name] = blocks
 		}
@@ -120,6 +127,38 @@ func entriesOf(t stored.Topic, groups []string, partition int) []*stored.Entry {
 	return entries
 }
 
+// batchBlocks is the size, in blocks, of the records that a copy holds in memory while it thins a list.
+const batchBlocks = 16
+
+// batchesOf yields the entries in parts whose records fit into memory. A checkpoint needs only one part, because its
+// plan has a limit. A copy moves all records, so it goes by their offsets, which is also the order of their blocks.
+func batchesOf(entries []*stored.Entry, w *block.Writer) iter.Seq[[]*stored.Entry] {
+	return func(yield func([]*stored.Entry) bool) {
+		if !w.Plan.IsForCopy() {
+			yield(entries)
+			return
+		}
+		slices.SortStableFunc(entries, func(a, b *stored.Entry) int {
+			return cmp.Compare(a.State.Offset, b.State.Offset)
+		})
+		complete, _ := w.To.Sizes()
+		first := 0
+		var size int64
+		for i, e := range entries {
+			if i+1 < len(entries) && entries[i+1].State.Offset == e.State.Offset { // they can share their record
+				continue
+			}
+			size += int64(e.State.Size)
+			if size >= batchBlocks*complete || i+1 == len(entries) {
+				if !yield(entries[first : i+1]) {
+					return
+				}
+				first, size = i+1, 0
+			}
+		}
+	}
+}
+
 // A recordKey identifies the record of some entries. A rewrite joins only entries that have shared an item before, so
 // it cannot change an entry's record.
 type recordKey struct {
@@ -144,7 +183,7 @@ func writeEntries(entries []*stored.Entry, log *block.Queue, w *block.Writer) {
 		switch offset := e.State.Offset; {
 		case log.First <= offset && offset < log.End:
 			relocate(e, log, offset)
-		case e.State.Stored != nil && !w.Plan.Thins(e.State.Stored.Block):
+		case e.State.Stored != nil && !w.Plan.Thins(e.State.Stored.Block, false):
 			location := *e.State.Stored
 			location.Block = w.Keep(location.Block)
 			e.State.Stored = &location
@@ -153,6 +192,7 @@ func writeEntries(entries []*stored.Entry, log *block.Queue, w *block.Writer) {
 			if e.State.Stored != nil {
 				key.thinned = *e.State.Stored
 				e.Record = e.State.Stored.Read(w.Plan)
+				e.Record.Text = strings.Clone(e.Record.Text) // otherwise it would keep its whole block in memory
 				e.State.Stored = nil
 				w.Plan.Spend(len(e.Record.Text))
 			}

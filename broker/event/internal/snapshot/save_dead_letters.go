@@ -68,7 +68,8 @@ func writeDead(
 	}
 	var blocks []stored.DeadLetterBlock
 	for _, b := range old {
-		if w.Plan.Thins(b.Block) { // each block on its own, because a search for an id ends at the border of a block
+		// Each block is thinned on its own, because a search for an id ends at the border of a block.
+		if w.Plan.Thins(b.Block, b.Left == b.Count) {
 			var left []stored.EncodedDeadLetter
 			for _, item := range b.Items(w.Plan) {
 				left = append(left, item)

@@ -70,7 +70,8 @@ func newRun(records []stored.Delayed, w *block.Writer) stored.Run {
 
 // keepRun returns an old run for the new state. If the plan thins some of its blocks, the records get new numbers.
 func keepRun(old *stored.Run, w *block.Writer) stored.Run {
-	if !slices.ContainsFunc(old.Records.Blocks, func(s block.Span) bool { return w.Plan.Thins(s.Block) }) {
+	thins := func(s block.Span) bool { return w.Plan.Thins(s.Block, old.LeftIn(&s) == int64(s.Count)) }
+	if !slices.ContainsFunc(old.Records.Blocks, thins) {
 		run := *old
 		run.Records = old.Records.Extend(w, 0, nil)
 		return run
@@ -86,11 +87,17 @@ func keepRun(old *stored.Run, w *block.Writer) stored.Run {
 		})
 		items = nil
 	}
+	complete, _ := w.To.Sizes()
+	var held int64 // the size of the blocks that the items keep in memory
 	for i, s := range old.Records.Blocks {
-		if !w.Plan.Thins(s.Block) {
+		if !thins(s) {
 			flush()
 			b.AddOld(i, w.Keep(s.Block))
 			continue
+		}
+		if held += s.Size; w.Plan.IsForCopy() && held > batchBlocks*complete {
+			flush()
+			held = s.Size
 		}
 		for n := max(s.First, old.Records.First); n < s.End(); n++ {
 			if !old.IsCancelled(n) {

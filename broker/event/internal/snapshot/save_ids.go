@@ -246,7 +246,7 @@ func (t *idTree) keep(old stored.IDRun) (runs []stored.IDRun) {
 	var staying []stored.IDBlock
 	var needed []stored.ID
 	for b := range old.AllBlocks {
-		if t.w.Plan.Thins(b.Block) {
+		if t.w.Plan.Thins(b.Block, true) { // it has only hashes, so a copy may keep those of forgotten ids
 			needed = t.thinner.appendNeeded(needed, b, t.w.Plan, t.mayBeNeeded)
 		} else {
 			staying = append(staying, b)

@@ -15,7 +15,7 @@ import (
 )
 
 // A Streamed is a [remote.Streamed]: a state whose records, dead letters and ids may be in blocks. It has the same
-// bytes as a [stored.State] that has them all in memory.
+// bytes as a [stored.State] that has them all in memory, except for what a copy leaves out.
 type Streamed struct {
 	File *stored.File
 	remote.BlockReader
@@ -28,6 +28,7 @@ var _ remote.Streamed = (*Streamed)(nil)
 // NewStreamed takes over the file, and reads no block. It copies what a running broker would change in the file, so
 // that broker may get further calls, as long as the blocks stay readable.
 func NewStreamed(file *stored.File, from remote.BlockReader) *Streamed {
+	file.Image.Senders = nil // no copy needs them, and they may still have records that are settled by now
 	for _, r := range readersOf(file, from) {
 		for group, letters := range r.blocks.Letters {
 			r.blocks.Letters[group] = letters.Clone()
@@ -124,6 +125,7 @@ func (e *encoder) writeLog(partition int) {
 
 func (e *encoder) writeGroup(name string) {
 	g := e.topic.Groups[name]
+	g.Tally = e.copiedCounters(name, e.blocks.Letters[name])
 	count := len(g.Dead) + e.blocks.Letters[name].Len()
 	causes := newCauseList(count, bufferBytes)
 	e.write(&g, codec.Fields{

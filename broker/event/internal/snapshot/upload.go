@@ -23,7 +23,8 @@ func (s *Streamed) Places() (places int) {
 	return places
 }
 
-// Upload implements [remote.Uploadable]. The logs get blocks of the wanted size, and the other lists keep theirs.
+// Upload implements [remote.Uploadable]. The logs get blocks of the wanted size, and the other lists keep theirs
+// unless these have lost items.
 func (s *Streamed) Upload(level codec.Level, blockSize int64, put func([]byte) error) (_ []byte, err error) {
 	defer remote.CatchBlockError(&err)
 	w := &block.Writer{From: s.BlockReader, To: &uploader{from: s.BlockReader, blockSize: blockSize, put: put}}
@@ -42,6 +43,7 @@ func (s *Streamed) Upload(level codec.Level, blockSize int64, put func([]byte) e
 		s.File.Shelved[r.name] = r.blocks
 	}
 	w.Describe = nil
+	w.Plan = block.NewCopyPlan(s.BlockReader)
 	s.File.Image.Senders = nil
 	WriteBlocks(s.File, w, level)
 	var state bytes.Buffer

@@ -252,6 +252,21 @@ func (d *DeadLetterBlocks) WithID(from remote.BlockReader, id string) iter.Seq[b
 	}
 }
 
+// HasReason reports whether a dead letter has this reason. It begins with the newest block.
+func (d *DeadLetterBlocks) HasReason(from remote.BlockReader, reason string) bool {
+	if d == nil {
+		return false
+	}
+	for _, b := range slices.Backward(d.Dead) {
+		for _, item := range b.Items(from) {
+			if strings.Contains(string(item), reason) && decodeDeadLetter(string(item)).Reason == reason {
+				return true
+			}
+		}
+	}
+	return false
+}
+
 // DeliveriesWithID returns the numbers of the dead letters that have this id, in the last blocks that together have at
 // least depth dead letters. It skips damaged blocks. Most ids are new, so only a search that finds some is cached.
 func (d *DeadLetterBlocks) DeliveriesWithID(from remote.BlockReader, id string, depth int) (deliveries []int64) {

@@ -68,8 +68,8 @@ func (r *Run) IsCancelled(number int64) bool {
 	return len(r.Cancelled) > 0 && r.Cancelled[number/8]&(1<<(number%8)) != 0
 }
 
-// leftIn returns the number of the block's records that the run still has.
-func (r *Run) leftIn(s *block.Span) int64 {
+// LeftIn returns the number of the block's records that the run still has.
+func (r *Run) LeftIn(s *block.Span) int64 {
 	first := max(s.First, r.Records.First)
 	if r.Gaps == 0 {
 		return s.End() - first
@@ -81,7 +81,7 @@ func (r *Run) leftIn(s *block.Span) int64 {
 func (r *Run) Free(number int64, record Record) {
 	s := r.Records.SpanOf(number)
 	freed, isCounted := r.Freed[s.First]
-	isWhole := !isCounted && r.leftIn(s) == int64(s.Count)
+	isWhole := !isCounted && r.LeftIn(s) == int64(s.Count)
 	r.setFreed(s.First, block.AddFreed(freed, isWhole, dueTimeBytes+lengthBytes+len(record.Text)))
 }
 

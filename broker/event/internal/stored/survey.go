@@ -40,7 +40,7 @@ func (r *Run) Survey(s *block.Survey) {
 		if i > 0 && r.Gaps == 0 {
 			s.AddWhole(span.Block)
 		} else {
-			s.AddItems(span.Block, r.leftIn(&span), span.Count, r.Freed[span.First], true)
+			s.AddItems(span.Block, r.LeftIn(&span), span.Count, r.Freed[span.First], true)
 		}
 	}
 }
