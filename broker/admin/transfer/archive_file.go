@@ -66,6 +66,7 @@ func createArchiveFile(path string) (*archiveFile, error) {
 
 // finish puts the file at its path.
 func (f *archiveFile) finish() error {
+	osfile.TakeAccess(f.File, f.resolved)
 	err := errors.Join(f.Sync(), f.Close())
 	if err == nil && os.Link(f.Name(), f.resolved) != nil { // a link replaces no file
 		err = osfile.Retry(func() error {

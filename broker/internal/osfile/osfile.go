@@ -54,6 +54,15 @@ func CopyAccess(file *os.File, like fs.FileInfo) {
 	_ = file.Chmod(like.Mode().Perm())
 }
 
+// TakeAccess is [CopyAccess] for a file that will replace the one at the path. It returns false if the path is free.
+func TakeAccess(file *os.File, path string) bool {
+	prepared, err := os.Stat(path)
+	if err == nil {
+		CopyAccess(file, prepared)
+	}
+	return err == nil
+}
+
 // Remove is [os.Remove] with [Retry].
 func Remove(path string) error {
 	return Retry(func() error { return explainDenial(os.Remove(path), path) })
