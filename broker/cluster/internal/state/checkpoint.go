@@ -31,7 +31,7 @@ func (s *State) checkpoint(blockSize int64, rewrite remote.Rewrite) *Snapshot {
 		}
 	}
 	s.Pages.Bytes = s.StoredBytes()
-	return new(s.snapshotWith(func(remote.Paged) any { return rest }))
+	return new(s.snapshotWith(true, func(remote.Paged) any { return rest }))
 }
 
 // resume gives the event broker a state that refers to s.Pages.

@@ -14,9 +14,10 @@ import (
 )
 
 // Export returns a snapshot with all records. It reads the pages while it is written, through a cache of its own.
+// It also streams a state without pages, because the stream leaves out what a backup must not have (MV-07).
 func (s *State) Export(cache *pages.Cache) Snapshot {
 	level := s.Level
-	copied := s.snapshotWith(func(m remote.Paged) any {
+	copied := s.snapshotWith(true, func(m remote.Paged) any {
 		reader := s.Reader.Clone(cache)
 		saved := m.State(codec.Latest)
 		return streamedPart(func(w io.Writer) (err error) {

@@ -35,11 +35,11 @@ var errBrokenSnapshot = fmt.Errorf("%w: the snapshot is incomplete or has a wron
 
 // Snapshot returns a copy of the state.
 func (s *State) Snapshot() Snapshot {
-	return s.snapshotWith(func(m remote.Paged) any { return m.State(s.Level) })
+	return s.snapshotWith(s.Pages != nil, func(m remote.Paged) any { return m.State(s.Level) })
 }
 
-// snapshotWith calls pagedPart for the part of a state machine that has pages.
-func (s *State) snapshotWith(pagedPart func(remote.Paged) any) Snapshot {
+// snapshotWith calls pagedPart for the part of a state machine that can have pages, if isPaged is true.
+func (s *State) snapshotWith(isPaged bool, pagedPart func(remote.Paged) any) Snapshot {
 	meta := s.Metadata
 	meta.Settings = maps.Clone(meta.Settings)
 	meta.Sessions = map[uint64]*Session{}
@@ -49,7 +49,7 @@ func (s *State) snapshotWith(pagedPart func(remote.Paged) any) Snapshot {
 	}
 	var parts []any
 	for _, name := range slices.Sorted(maps.Keys(s.Machines)) {
-		if m, ok := s.Machines[name].(remote.Paged); ok && s.Pages != nil {
+		if m, ok := s.Machines[name].(remote.Paged); ok && isPaged {
 			parts = append(parts, pagedPart(m))
 		} else {
 			parts = append(parts, s.Machines[name].Snapshot())

@@ -20,7 +20,7 @@ type Streamed struct {
 	File *stored.File
 	remote.BlockReader
 
-	hasForgottenIDs bool // Encode must leave them out
+	isExport bool // Encode must leave out the forgotten ids, and the reasons of deleted records
 }
 
 var _ remote.Streamed = (*Streamed)(nil)
@@ -44,13 +44,13 @@ func NewStreamed(file *stored.File, from remote.BlockReader) *Streamed {
 			}
 		}
 	}
-	return &Streamed{File: file, BlockReader: from, hasForgottenIDs: true}
+	return &Streamed{File: file, BlockReader: from, isExport: true}
 }
 
 // Encode implements [remote.Streamed]. It does not change the state.
 func (s *Streamed) Encode(level codec.Level, w io.Writer) (err error) {
 	defer remote.CatchBlockError(&err)
-	e := &encoder{out: level.NewEncoder(w), hasForgottenIDs: s.hasForgottenIDs}
+	e := &encoder{out: level.NewEncoder(w), isExport: s.isExport}
 	state := s.File.Image
 	e.write(state, codec.Fields{&state.Topics: func() {
 		e.writeMap(maps.Keys(state.Topics), func(name string) {
@@ -63,9 +63,9 @@ func (s *Streamed) Encode(level codec.Level, w io.Writer) (err error) {
 
 // An encoder writes the lists that may be in blocks item by item, and leaves all other fields to package codec.
 type encoder struct {
-	topicReader     // of the current topic
-	out             *codec.Encoder
-	hasForgottenIDs bool
+	topicReader // of the current topic
+	out         *codec.Encoder
+	isExport    bool
 }
 
 func (e *encoder) write(pointer any, fields codec.Fields) {
@@ -125,7 +125,9 @@ func (e *encoder) writeLog(partition int) {
 
 func (e *encoder) writeGroup(name string) {
 	g := e.topic.Groups[name]
-	g.Tally = e.copiedCounters(name, e.blocks.Letters[name])
+	if e.isExport {
+		g.Tally = e.copiedCounters(name, e.blocks.Letters[name])
+	}
 	count := len(g.Dead) + e.blocks.Letters[name].Len()
 	causes := newCauseList(count, bufferBytes)
 	e.write(&g, codec.Fields{
@@ -172,7 +174,7 @@ func (e *encoder) writeDelayQueue(partition int) {
 // writeIDs reads the ids twice, because their number comes first.
 func (e *encoder) writeIDs() {
 	mayBeRemembered := func(stored.IDPlace) bool { return true }
-	if e.hasForgottenIDs {
+	if e.isExport {
 		mayBeRemembered = e.mayBeRemembered(e.firstKept())
 	}
 	all := e.publishedIDs(mayBeRemembered, nil)
