@@ -127,14 +127,13 @@ func TestBackup_WhileTheFileIsInUse(t *testing.T) {
 		})
 	}
 	require.NoError(t, openTuned(t, path, Options{}, small(disk)).Backup(path+".backup"))
-	copied := openTuned(t, path+".backup", Options{NoCreate: true}, small(&fakeDisk{}))
+	copied := openTuned(t, restored(t, path+".backup"), Options{NoCreate: true}, small(&fakeDisk{}))
 	assert.Equal(t, want, must(readAll(copied)))
 
 	require.ErrorIs(t, b.Backup(path+".backup"), broker.ErrInUse)
 	require.ErrorIs(t, b.Backup(path), broker.ErrInUse)
 	require.NoError(t, copied.Close())
-	require.ErrorContains(t, b.Backup(path+".backup"), "a backup replaces only an earlier backup",
-		"readAll has changed it")
+	require.ErrorContains(t, b.Backup(path+".backup"), "a backup replaces only an earlier backup", "it is restored")
 	require.NoError(t, os.Remove(path+".backup"))
 	require.NoError(t, b.Backup(path+".backup"))
 	before := snapshot(filepath.Dir(path))

@@ -3,12 +3,45 @@ package file
 import (
 	"context"
 	"errors"
+	"os"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/osfile"
+	"github.com/eventbroker/eventbroker/broker/internal/wal"
 )
 
 // The methods in this file take their locks themselves.
+
+// IsBackup reports whether the path has the backup of a file. It returns false if the file cannot be read. A backup
+// that an earlier version has changed is a broker like any other.
+func IsBackup(path string) bool {
+	if exists, _ := osfile.CheckPath(path); !exists {
+		return false
+	}
+	file, err := osfile.OpenFile(path, os.O_RDONLY, 0)
+	if err != nil {
+		return false
+	}
+	defer file.Close() //nolint:errcheck // it was only read
+	return (&store{wal.DataFile{File: file}, path}).isBackup()
+}
+
+// isBackup also looks at the journal, because the header lags behind the first change.
+func (s *store) isBackup() bool {
+	headers, err := s.readHeaders()
+	return err == nil && headers[0].IsBackup && s.endsAt(headers[0])
+}
+
+// A backupError is the [broker.ArgumentError] for a call that would change a backup. Its value is the path.
+type backupError string
+
+func (e backupError) Error() string { return e.Unwrap().Error() }
+
+func (e backupError) Unwrap() error {
+	return osfile.InvalidPath(string(e),
+		"is a backup, which is read-only; restore it first, with `eventbroker restore BACKUP NEW`")
+}
 
 // Backup implements [event.Broker.Backup]. It blocks no other call, but the file reuses no space meanwhile.
 func (c *client) Backup(path string) error {

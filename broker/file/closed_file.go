@@ -76,8 +76,11 @@ func (f *closedFile) isDisturbed() bool {
 }
 
 // isInUse reports whether a connection has the file open. It takes the file's lock for a moment, and tries several
-// times, because other readers do the same.
+// times, because other readers do the same. A backup has no connections.
 func (f *closedFile) isInUse() bool {
+	if f.store.isBackup() {
+		return false
+	}
 	for pause := retryInterval / 32; ; pause *= 2 {
 		if got, err := lockFile(f.file, false); got || err != nil { // a connection would fail likewise
 			unlockFile(f.file)

@@ -434,6 +434,7 @@ func TestFileIsTakenAway(t *testing.T) {
 			b := openTuned(t, path, Options{}, tuned)
 			must(b.Create("t", 1))
 			require.NoError(t, b.Backup(path+".backup"))
+			restored(t, path+".backup")
 			require.NoError(t, b.Close())
 			require.NoError(t, os.WriteFile(path+".copy", must(os.ReadFile(path)), 0o600))
 			b = openTuned(t, path, Options{}, tuned)
@@ -474,7 +475,8 @@ func TestFileIsTakenAway(t *testing.T) {
 			require.NoError(t, closed.Close())
 			if strings.Contains(err.Error(), "backup can save it") {
 				require.NoError(t, b.Backup(path+".saved"))
-				assert.EqualValues(t, 1, must(openTuned(t, path+".saved", Options{}, tuned).Publish("t", 0, "x")))
+				saved := openTuned(t, restored(t, path+".saved"), Options{}, tuned)
+				assert.EqualValues(t, 1, must(saved.Publish("t", 0, "x")))
 			}
 
 			again := openTuned(t, path, Options{Logger: slog.New(slog.DiscardHandler)}, tuned) // while b is still open

@@ -18,7 +18,6 @@ import (
 //
 // Invariants:
 //   - The janitor replays only if the file has not changed between two polls, so it costs little in a busy file.
-//   - An unchanged backup stays unchanged.
 
 // A janitor holds what a connection remembers between its polls. Only the goroutine of [client.maintain] uses it.
 type janitor struct {
@@ -71,7 +70,7 @@ func (l *janitor) poll(c *client) error {
 		if c.closing.Err() != nil { // Close may have ended the session already
 			return nil //nolint:nilerr // closing is no failure of the janitor
 		}
-		if c.recovering(c.catchUp) != nil || c.isUnchangedBackup() {
+		if c.recovering(c.catchUp) != nil {
 			return nil //nolint:nilerr // the next call reports the fault, unless a checkpoint lets it skip the replay
 		}
 		// Each size gets one attempt. Otherwise two connections that cannot shrink the file would answer each other's
@@ -111,13 +110,6 @@ func (l *janitor) shrink(c *client) (err error) {
 		l.size = c.shared.size.Load()
 	}
 	return err
-}
-
-// isUnchangedBackup reports whether the file is a backup that no call has changed. The next backup may replace only
-// such a file, so a program that only reads it must not change it.
-func (c *client) isUnchangedBackup() bool {
-	headers, err := c.store.readHeaders()
-	return err == nil && headers[0].IsBackup && headers[0].End == c.local.at
 }
 
 // expire drops what has expired, and returns when it is needed again. It writes nothing if another connection came

@@ -148,19 +148,6 @@ func TestJanitor_ShrinksWhatADeadProcessHasLeft(t *testing.T) {
 	assert.Less(t, sizeOf(path), int64(historySize/10))
 }
 
-func TestJanitor_ChangesNoBackup(t *testing.T) {
-	path := tempPath(t)
-	b := openTuned(t, path, Options{}, manual(&fakeDisk{}))
-	must(b.Create("t", 1))
-	must(b.SetIDWindow("t", shortly))
-	must(b.Send(t.Context(), "t", "x", event.SendOptions{ID: "a"}))
-	require.NoError(t, b.Backup(path+".backup"))
-	time.Sleep(shortly + 2*time.Millisecond)
-	_, reader := connect(t, path+".backup", Options{}, manual(&fakeDisk{}))
-	visit(t, reader)
-	assert.Zero(t, reader.lastChange.Load())
-}
-
 func TestView_HasNoJanitor(t *testing.T) {
 	path := leaveHistory(t, time.Hour)
 	v := &viewer{path: path, options: (&Options{}).withDefaults()}
@@ -177,6 +164,4 @@ func TestBackup_LeavesOutExpiredHistory(t *testing.T) {
 	}))
 	require.NoError(t, openTuned(t, path, Options{}, manual(&fakeDisk{})).Backup(path+".backup"))
 	assert.Less(t, sizeOf(path+".backup"), int64(historySize/10))
-	_, c := connect(t, path+".backup", Options{}, manual(&fakeDisk{}))
-	assert.True(t, c.isUnchangedBackup(), "it has no session that must end")
 }

@@ -121,7 +121,7 @@ func TestShrink_OthersGoOnMeanwhile(t *testing.T) {
 	assert.Less(t, sizeOf(s.path), before/2)
 	later, _ := s.open() // has no block in its cache
 	s.check(later, 10)
-	s.check(openQuietly(t, s.path+".backup"), 10)
+	s.check(openQuietly(t, restored(t, s.path+".backup")), 10)
 }
 
 func TestShrink_SkipsBlocksThatAreDroppedMeanwhile(t *testing.T) {

@@ -58,6 +58,7 @@ func answersOf(t *testing.T, level codec.Level, file []byte) string {
 
 		var warnings bytes.Buffer
 		var c *client
+		restored(t, s.path)
 		reopen := func() {
 			r.Broker, c = connect(t, s.path, Options{NoCreate: true, Logger: logTo(&warnings)}, small(&fakeDisk{}))
 		}

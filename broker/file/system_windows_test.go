@@ -80,7 +80,7 @@ func TestWindows_LongPaths(t *testing.T) {
 	require.NoError(t, b.Backup(path+".backup"))
 	must(b.Create("t", 1))
 	require.NoError(t, b.Backup(path+".backup"))
-	assert.Equal(t, []string{"t"}, must(openTuned(t, path+".backup", Options{}, newTuning()).Topics()))
+	assert.Equal(t, []string{"t"}, must(openQuietly(t, restored(t, path+".backup")).Topics()))
 	available, total := diskSpace(folder)
 	assert.Positive(t, available)
 	assert.GreaterOrEqual(t, total, available)

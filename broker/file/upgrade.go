@@ -24,7 +24,6 @@ import (
 
 // upgrade raises the file to the latest level. It needs the open lock of the first connection, and the write lock.
 func (c *client) upgrade() error {
-	isBackup := c.isUnchangedBackup()
 	err := c.writeUpgraded(false)
 	if errors.Is(err, broker.ErrDiskFull) { // as in change, the sessions end without what needs disk
 		err = c.writeUpgraded(true)
@@ -37,8 +36,8 @@ func (c *client) upgrade() error {
 		return err
 	}
 	// The header follows at once, because the reserve counts on the space of the old checkpoint. No call has changed
-	// the file, so a backup stays a backup, and Close has nothing to write.
-	h := header{ID: c.id, IsBackup: isBackup}
+	// the file, so Close has nothing to write.
+	h := header{ID: c.id}
 	h.Epoch, h.End = c.shared.position()
 	if err := c.store.setHeader(h); err != nil {
 		return err

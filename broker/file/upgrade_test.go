@@ -145,6 +145,7 @@ func TestUpgrade_OnlyOpenChangesTheFile(t *testing.T) {
 		f.requireUnchanged()
 		require.NoFileExists(t, f.path+"-lock")
 
+		restored(t, f.path)
 		assert.Equal(t, want, must(f.opened(&fakeDisk{})))
 	})
 }
@@ -160,13 +161,13 @@ func TestUpgrade_NeedsAWriterWithTheRightOptions(t *testing.T) {
 	})
 }
 
-// FI-09
-func TestUpgrade_KeepsABackupReplaceable(t *testing.T) {
+// FI-17
+func TestUpgrade_LeavesABackupAsItIs(t *testing.T) {
 	eachOldFile(t, "file-[38]/backup", func(t *testing.T, f *oldFile) {
 		b := must(Open(f.path, quietly))
 		time.Sleep(time.Minute) // for the maintenance
 		require.NoError(t, b.Close())
-		requireLatest(t, f.path)
+		f.requireUnchanged()
 		require.NoError(t, CheckTarget(f.path, remote.Settings{}, true))
 	})
 }

@@ -17,7 +17,8 @@ import (
 
 // View is [Open] with [Options.NoCreate], for a program that mostly reads. While no process has the file open, calls
 // that only read need no right to write, change nothing, and create no lock file. The broker becomes an ordinary
-// connection with the first other call, or when it finds the file in use. That call may then fail like Open.
+// connection with the first other call, or when it finds the file in use. That call may then fail like Open. For
+// a backup, it always fails.
 func View(path string, o Options) (*event.Broker, error) {
 	o.NoCreate = true
 	if err := o.check(); err != nil {
