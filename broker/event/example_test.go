@@ -348,7 +348,7 @@ func ExampleBroker_Retain() {
 	// billed book
 }
 
-// A backup opens like any other file.
+// A backup opens read-only.
 func ExampleBroker_Backup() {
 	ctx := context.Background()
 	b, _ := eventbroker.At(ctx, "memory:", eventbroker.Options{})

@@ -7,12 +7,12 @@ import (
 )
 
 // Backup writes the state of the broker to a file, while the broker is in use. The backup has the state of one instant,
-// without members and deliveries in flight, and opens like any broker in a file. When Backup returns nil, the backup is
-// on the disk. If path names an earlier backup, the new one replaces it when it is complete. For a cluster, the disk
-// needs room for a download beside the backup.
+// without members and deliveries in flight. It opens read-only, and `eventbroker restore` makes a broker from it. When
+// Backup returns nil, the backup is on the disk. If path names an earlier backup, the new one replaces it when it is
+// complete. For a cluster, the disk needs room for a download beside the backup.
 //
 // It fails with [broker.ErrInvalidArgument] if the broker is neither from At of package eventbroker nor in a file, if
-// no file can be created at path, or if the file there is no unchanged backup; with [broker.ErrInUse] if the file at
+// no file can be created at path, or if the file there is no backup; with [broker.ErrInUse] if the file at
 // path is open; and like the other calls of package file and of the broker's home.
 func (b *Broker) Backup(path string) error {
 	if err := b.checkOpen(); err != nil {

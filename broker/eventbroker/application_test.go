@@ -51,6 +51,13 @@ func startShop(t *testing.T, address string) *event.Broker {
 	return b
 }
 
+// restore returns the path of a new broker with the content of the backup.
+func restore(t *testing.T, backup string) string {
+	to := transfer.Home{Path: filepath.Join(t.TempDir(), "shop.db")}
+	must(transfer.Copy(t.Context(), transfer.Home{Path: backup}, to, transfer.Changes{}, transfer.Options{}))
+	return to.Path
+}
+
 // handle serves the group until it is idle, and returns the payloads that the handler has accepted.
 func handle(t *testing.T, b *event.Broker, group string) (payloads []string) {
 	t.Helper()
@@ -90,9 +97,12 @@ func runShop(t *testing.T, address string) {
 	require.NoError(t, b.Backup(backup), "it replaces the first backup")
 	assert.Len(t, must(os.ReadDir(filepath.Dir(backup))), 1, "no temporary file is left")
 
-	restored := startShop(t, backup)
+	_, err := open(t, backup, eventbroker.Options{}).Create("orders.v1", 1)
+	require.ErrorContains(t, err, "restore it first")
+	path := restore(t, backup)
+	restored := startShop(t, path)
 	assert.Equal(t, b.Options(), restored.Options())
-	assert.ErrorIs(t, b.Backup(backup), broker.ErrInUse)
+	assert.ErrorIs(t, b.Backup(path), broker.ErrInUse)
 	for _, b := range []*event.Broker{b, restored} {
 		assert.Equal(t, 5000, must(b.Inspect("reminders")).Delayed)
 		assert.True(t, must(b.Cancel("reminders", "4-999")))
@@ -103,7 +113,7 @@ func runShop(t *testing.T, address string) {
 		assert.Equal(t, []string{large, "pen", "cup"}, handle(t, b, "report"))
 	}
 	require.NoError(t, restored.Close())
-	assert.ErrorContains(t, b.Backup(backup), "has a broker that was in use")
+	assert.ErrorContains(t, b.Backup(path), "has a broker that was in use")
 	assert.ErrorContains(t, b.Backup(filepath.Join(backup+".d", "x")), "folder that does not exist")
 	require.NoError(t, b.Close())
 	assert.ErrorIs(t, b.Backup(backup+"2"), broker.ErrClosed)
@@ -150,7 +160,7 @@ func checkOneInstant(t *testing.T, address string) {
 			must(b.Publish(topics[sent%len(topics)], 0, "next"))
 		}
 		require.NoError(t, <-done)
-		restored := open(t, path, eventbroker.Options{})
+		restored := open(t, restore(t, path), eventbroker.Options{})
 		status := must(restored.InspectAll())
 		for k := 1; k < len(topics); k++ {
 			assert.LessOrEqual(t, status[topics[k]].Retained, status[topics[k-1]].Retained)

@@ -1,6 +1,7 @@
 """What eventbroker.dramatiq adds to dramatiq. dramatiq_suite.py runs dramatiq's own tests."""
 
 import os
+import shutil
 import threading
 import time
 from contextlib import closing, contextmanager
@@ -333,7 +334,7 @@ def test_a_worker_waits_for_a_restored_file(
     with open_app(path) as app, closing(Broker(path)) as sender:
         work = app.actor(lambda _: go_on.wait(HANG))
         app.finish()
-        sender.client.backup(backup)
+        shutil.copy(path, backup)  # the file is idle, so that is like a backup and a restore
         for _ in range(held):
             sender.enqueue(work.message("lost"))
         eventually(lambda: app.worker.work_queue.unfinished_tasks == held)
