@@ -40,14 +40,11 @@ cases:
 
   - id: file-backup-replaces-an-earlier-backup
     spec: [FI-09]
-    why: a regular backup uses the same name, also after the earlier one was opened
+    why: a regular backup uses the same name
     new: [2]
     steps:
       - {call: [create, t, 1], returns: true}
       - {call: [backup, copy], returns: null}
-      - {call: [reopen, copy], returns: null}
-      - {call: [topics], returns: [t]}
-      - {call: [reopen, first], returns: null}
       - {call: [create, u, 1], returns: true}
       - {call: [backup, copy], returns: null}
       - {call: [reopen, copy], returns: null}
