@@ -10,6 +10,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/admin"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/file"
 	"github.com/eventbroker/eventbroker/broker/internal/figure"
 )
 
@@ -112,9 +113,14 @@ func (t *target) overview() (admin.Overview, error) {
 
 func (a *app) printStatus(t *target, o admin.Overview, all bool) {
 	problems := []problem{}
+	isBackup := file.IsBackup(t.home.path)
 	for _, p := range o.Problems {
 		topic, g := subjectOf(o, p)
-		problems = append(problems, problem{p, a.suggest(t, p, &topic), g.Members})
+		commands := a.suggest(t, p, &topic)
+		if isBackup {
+			commands = commands[:min(len(commands), 1)]
+		}
+		problems = append(problems, problem{p, commands, g.Members})
 	}
 	if a.json {
 		status := map[string]any{"broker": t.home.absolute(), "time": o.Time, "problems": problems, "topics": o.Topics}
@@ -169,6 +175,9 @@ func (a *app) printBroker(h home, o admin.Overview) {
 	if o.MaxBytes > 0 {
 		fmt.Fprintf(a.out, "Used: %s of %s (max_bytes)\n", figure.Size(o.UsedBytes), figure.Size(o.MaxBytes))
 	}
+	if file.IsBackup(h.path) {
+		fmt.Fprintln(a.out, "This is a backup, which is read-only. To change it, restore it first.")
+	}
 	fmt.Fprintf(a.out, "Broker: %s\n", printableLines(h.absolute()))
 }
 
@@ -185,7 +194,9 @@ func (a *app) printPaused(h home, o admin.Overview, all bool) {
 				fmt.Fprintf(a.out, "\nPAUSED: topic %s, group %s\n", t.Name, g.Name)
 				a.printField("since", describeInstant(g.PausedSince.Truncate(time.Second), o.Time))
 				a.printField("lag", figure.Count(g.Lag, "record"))
-				a.printField("resume", a.commandLine("resume", h, []string{t.Name, g.Name}))
+				if !file.IsBackup(h.path) {
+					a.printField("resume", a.commandLine("resume", h, []string{t.Name, g.Name}))
+				}
 			}
 		}
 	}
