@@ -14,6 +14,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/file"
 	"github.com/eventbroker/eventbroker/broker/internal/archive"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/figure"
 	"github.com/eventbroker/eventbroker/broker/internal/osfile"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
@@ -205,6 +206,11 @@ func (j *job) count(name string, c remote.Counts, had, wanted remote.Settings) e
 
 // copy checks the brokers of the source, and writes them to the target.
 func (j *job) copy(s *source) error {
+	if n := j.summary.Clients; n > 0 && j.options.MustBeUnused {
+		return fmt.Errorf("%w: the source has %s, and the target would lack the later calls; stop its senders and "+
+			"workers, and for a cluster also `eventbroker web` or `metrics`", broker.ErrInUse,
+			figure.Count(n, "connection"))
+	}
 	j.summary.Time = s.time
 	wanted, err := j.plan(s.brokers())
 	if err != nil {

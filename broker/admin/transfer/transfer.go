@@ -40,6 +40,9 @@ type Options struct {
 	Logger *slog.Logger
 	// Progress is called often, one call at a time, and must not block. The default is nil.
 	Progress func(Progress)
+	// MustBeUnused makes the work fail with [broker.ErrInUse] if the source has [Summary.Clients], because the target
+	// would lack their later calls. The default is false.
+	MustBeUnused bool
 }
 
 func (o *Options) forFile() file.Options { return file.Options{Timeout: o.Timeout, Logger: o.Logger} }
@@ -124,11 +127,17 @@ func (e *TargetError) Error() string { return e.Err.Error() }
 func (e *TargetError) Unwrap() error { return e.Err }
 
 // Backup writes the state of one instant to a file, and returns when that is on the disk. The backup of a file is a
-// broker's file, as from Broker.Backup of package event. The backup of a cluster has both its brokers, and only [Copy]
+// read-only file, as from Broker.Backup of package event. The backup of a cluster has both its brokers, and only [Copy]
 // reads it. An earlier backup of the same kind at the path is replaced when the new one is complete. It fails like
 // Copy.
 func Backup(ctx context.Context, from Home, path string, o Options) (Summary, error) {
 	return (&job{ctx: ctx, options: o, from: from, to: Home{Path: path}, isBackup: true}).run()
+}
+
+// IsBackup reports whether the path has the backup of a file or of a cluster.
+func IsBackup(path string) bool {
+	isOfCluster, _ := isArchive(path)
+	return isOfCluster || file.IsBackup(path)
 }
 
 // Copy gives the target the state of the source. To restore a backup, pass its path as the source; Copy does not change

@@ -3,12 +3,13 @@ package main
 import (
 	"io"
 	"os"
+	"path/filepath"
 	"strings"
 )
 
 // A compression is a format of compressed files.
 type compression struct {
-	name   string
+	name   string // also the command that compresses standard input
 	suffix string
 	magic  string // the first bytes of a file
 	unpack string // the command that writes the content of a file to standard output
@@ -52,11 +53,13 @@ func refuseCompressed(path, rest string) error {
 	return nil
 }
 
-// warnOfSuffix warns if the name of a new backup promises a compression.
-func (a *app) warnOfSuffix(path string) {
+// refuseSuffix returns an error if the name of a new backup promises a compression.
+func refuseSuffix(from, to home) error {
 	for _, c := range compressions {
-		if strings.HasSuffix(path, c.suffix) {
-			a.warn("the backup is not compressed; for that, give - as FILE, and add a pipe to %s", c.name)
+		if strings.EqualFold(filepath.Ext(to.path), c.suffix) {
+			return usagef("a backup is not compressed, but its name ends with %s; choose another name, or run: "+
+				"eventbroker backup %s - | %s > %s", c.suffix, shellWord(from.String()), c.name, shellWord(to.path))
 		}
 	}
+	return nil
 }

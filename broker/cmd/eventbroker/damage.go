@@ -9,7 +9,6 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/admin"
 	"github.com/eventbroker/eventbroker/broker/admin/transfer"
-	"github.com/eventbroker/eventbroker/broker/internal/figure"
 )
 
 func (a *app) checkCommand() *cobra.Command {
@@ -164,14 +163,11 @@ find none.`,
 			return err
 		}
 		r, err := runTransfer(a, from, to, func(o transfer.Options) (transfer.Report, error) {
+			o.MustBeUnused = true
 			return transfer.Salvage(cmd.Context(), cmp.Or(from.path, args[0]), to.forTransfer(), transfer.Changes{}, o)
 		})
 		if err == nil {
 			a.report(newDamageReport(r), "%s", describeSalvage(from, to, r))
-		}
-		if r.Clients > 0 {
-			a.warn("the source was in use by %s, and the new broker lacks the later calls. Stop the senders and "+
-				"workers, and salvage again to a new target.", figure.Count(r.Clients, "connection"))
 		}
 		return err
 	}

@@ -96,8 +96,10 @@ func TestCluster_ALostPage(t *testing.T) {
 	assert.Regexp(t, `(?s)DAMAGED: .*The cluster's storage is damaged.* eventbroker check nats:///shop\n`,
 		ok(t, "status", address))
 
+	assert.Contains(t, run(t, "salvage", address, path).err, "the source has 1 connection")
+	assert.NoFileExists(t, path)
+	require.NoError(t, b.Close())
 	r = run(t, "salvage", address, path, "--json")
-	assert.Contains(t, r.err, "in use by 1 connection")
 	var report transfer.Report
 	require.NoError(t, json.Unmarshal([]byte(r.out), &report))
 	assert.Equal(t, []transfer.Range{{First: 1, Last: 1}}, report.Losses[0].Offsets)

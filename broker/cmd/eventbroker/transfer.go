@@ -33,6 +33,7 @@ With a cluster:
     need different credentials, use backup and then restore.
   - After the error "unknown outcome", status shows whether the topics have arrived.
 
+A new file has the mode 0600. For another mode, create TARGET as an empty file first.
 If the command is killed, delete the leftover file TARGET.making-*.`
 
 func (a *app) backupCommand() *cobra.Command {
@@ -47,7 +48,11 @@ grows meanwhile, because it reuses no space during a backup.
 It replaces an earlier backup at FILE when the new one is complete, and no other file.
 If FILE is -, the backup goes to standard output, and the report to standard error.
 It passes through a private folder eventbroker-* in $TMPDIR (Windows: %TMP%), which
-a killed command leaves behind.`,
+a killed command leaves behind.
+
+A backup is read-only: status, peek and the other commands that only read can open
+the backup of a file, and restore makes a broker from it. It is not compressed, so a
+FILE that ends like orders.gz is refused.`,
 		Example: `  eventbroker backup orders.db /backups/orders.backup
   eventbroker backup nats://127.0.0.1:4222/orders /backups/orders.backup
   eventbroker backup orders.db - | gzip > orders.backup.gz`,
@@ -67,7 +72,6 @@ a killed command leaves behind.`,
 			}
 			if err == nil {
 				a.report(s, "Saved %s%s to %s.%s", from, asOf(s), to, listContents(s))
-				a.warnOfSuffix(to.path)
 			}
 			return err
 		},
@@ -77,6 +81,13 @@ a killed command leaves behind.`,
 func (a *app) backup(ctx context.Context, from, to home) (transfer.Summary, error) {
 	if to.isCluster() {
 		return transfer.Summary{}, usagef("FILE is an address; to fill a cluster, use: eventbroker copy")
+	}
+	if transfer.IsBackup(from.path) {
+		return transfer.Summary{}, usagef("%q is a backup already; the broker comes first: "+
+			"eventbroker backup BROKER FILE. To make a broker from it, use: eventbroker restore", from.path)
+	}
+	if err := refuseSuffix(from, to); err != nil {
+		return transfer.Summary{}, err
 	}
 	return runTransfer(a, from, to, func(o transfer.Options) (transfer.Summary, error) {
 		return transfer.Backup(ctx, from.forTransfer(), to.path, o)
@@ -128,9 +139,11 @@ func (a *app) copyCommand() *cobra.Command {
 		Short: "copy a broker to another home, capacity or number of partitions",
 		Long: `copy gives TARGET the state that BROKER has at one instant, and leaves BROKER as it is.
 
-To move a broker, STOP ITS SENDERS AND WORKERS FIRST, and start them on TARGET.
-Otherwise records that are sent after that instant stay behind, and records that
-are handled after it are handled again.
+Stop the senders and workers first, and start them on TARGET. copy refuses a broker
+that they still use, because TARGET would lack their later calls. To clone a broker
+that goes on running, use backup and restore.
+
+TARGET has no bytes of the records that BROKER has deleted, so copy also erases.
 
 ` + targetHelp,
 		Example: `  eventbroker copy orders.db nats://127.0.0.1:4222/orders --max-bytes 10GB
@@ -157,10 +170,6 @@ are handled after it are handled again.
 		a.report(s, "Copied %s%s to %s.%s\n"+
 			"The copy has only that instant: what is sent or handled in the source later is not in it.", from, asOf(s),
 			to, listContents(s))
-		if s.Clients > 0 {
-			a.warn("the source was in use by %s. To move it, stop its senders and workers, "+
-				"and copy again to a new target.", figure.Count(s.Clients, "connection"))
-		}
 		return nil
 	}
 	return cmd
@@ -194,6 +203,7 @@ func (a *app) copy(ctx context.Context, from, to home, changes transfer.Changes)
 		return transfer.Summary{}, err
 	}
 	s, err := runTransfer(a, from, to, func(o transfer.Options) (transfer.Summary, error) {
+		o.MustBeUnused = true
 		return transfer.Copy(ctx, from.forTransfer(), to.forTransfer(), changes, o)
 	})
 	if n := s.Repartitioned.Pinned; n > 0 {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -17,7 +18,9 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/admin/transfer"
+	"github.com/eventbroker/eventbroker/broker/internal/archive"
 	"github.com/eventbroker/eventbroker/broker/internal/osfile"
+	"github.com/eventbroker/eventbroker/broker/internal/wal"
 )
 
 // A backup in a pipe passes through a temporary file, because the backup of a file is neither written nor read in
@@ -103,7 +106,7 @@ func (a *app) restoreFromInput(ctx context.Context, to home, changes transfer.Ch
 		if err != nil {
 			return err
 		}
-		if err := cmp.Or(copyUntil(ctx, f, a.in), f.Close()); err != nil {
+		if err := cmp.Or(receiveBackup(ctx, f, a.in), f.Close()); err != nil {
 			return fmt.Errorf("%w; the target is unchanged", err)
 		}
 		if c := findCompression(temporary.path); c != nil {
@@ -116,6 +119,19 @@ func (a *app) restoreFromInput(ctx context.Context, to home, changes transfer.Ch
 		return nil
 	})
 	return s, err
+}
+
+// receiveBackup copies the input. If that does not begin like a backup, it copies only the beginning, because the
+// input may be endless. The restore then says what the beginning is.
+func receiveBackup(ctx context.Context, to io.Writer, from io.Reader) error {
+	var first bytes.Buffer
+	if err := copyUntil(ctx, io.MultiWriter(to, &first), io.LimitReader(from, wal.HeaderAreaSize)); err != nil {
+		return err
+	}
+	if !wal.HasMagic(first.Bytes(), wal.EventMagic) && !bytes.HasPrefix(first.Bytes(), []byte(archive.Magic)) {
+		return nil
+	}
+	return copyUntil(ctx, to, from)
 }
 
 // withTemporaryFile calls use with a free path in a folder that only this user can read, and then removes that folder.

@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"io"
 	"os"
 	"path/filepath"
@@ -63,9 +64,14 @@ func TestBackup_IsNotMixedWithItsReport(t *testing.T) {
 	require.NoError(t, out.Close())
 }
 
-func TestBackup_WarnsOfANameThatPromisesCompression(t *testing.T) {
+func TestBackup_RefusesANameThatPromisesCompression(t *testing.T) {
 	f := newFixture(t, 1)
-	assert.Contains(t, run(t, "backup", f.home, f.home+".gz").err, "is not compressed")
+	for suffix, command := range map[string]string{".gz": "gzip", ".ZST": "zstd", ".tar.xz": "xz"} {
+		r := run(t, "backup", f.home, f.home+suffix)
+		assert.Equal(t, exitUsage, r.code, suffix)
+		assert.Contains(t, r.err, " - | "+command+" > "+shellWord(f.home+suffix))
+		assert.NoFileExists(t, f.home+suffix)
+	}
 	assert.Empty(t, run(t, "backup", f.home, f.home+".backup").err)
 }
 
@@ -82,6 +88,37 @@ func TestRestore_OfACutInputChangesNothing(t *testing.T) {
 		assert.Contains(t, r.err, "standard input")
 		assert.NoFileExists(t, target)
 	}
+}
+
+// MV-04
+func TestRestore_RefusesAnEndlessInputByItsBeginning(t *testing.T) {
+	target := watchTemporaryFiles(t)
+	for text, message := range map[string]string{
+		"\x00":             "standard input is not the file of an event broker",
+		"y\n":              "standard input is not the file of an event broker",
+		"eventbroker subs": "but of pub-sub",
+		"\x1f\x8b":         "standard input is compressed with gzip",
+	} {
+		read := 0
+		r := runWith(t.Context(), &app{in: readerFunc(func(p []byte) (int, error) {
+			if read > 1<<16 {
+				return 0, errors.New("it has read too much")
+			}
+			n := copy(p, text)
+			read += n
+			return n, nil
+		})}, "restore", "-", target)
+		assert.NotZero(t, r.code)
+		assert.Contains(t, r.err, message)
+		assert.NoFileExists(t, target)
+	}
+}
+
+func TestRestore_TakesAnInputWhoseFirstHeaderIsDamaged(t *testing.T) {
+	f := newFixture(t, 1, "billing")
+	f.send("", "a pen")
+	r := restoreFrom(t, "damage"+ok(t, "backup", f.home, "-")[len("damage"):], watchTemporaryFiles(t))
+	assert.Contains(t, r.out, "1 record", r.err)
 }
 
 type writerFunc func([]byte) (int, error)

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -33,10 +34,13 @@ func TestBackupRestoreAndCopy(t *testing.T) {
 	assert.EqualValues(t, 2, summary.Event.Records)
 	assert.Equal(t, ok(t, "peek", f.home, "orders", "--json"), ok(t, "peek", restored, "orders", "--json"))
 
-	r := run(t, "copy", f.home, larger, "--capacity", "5000000", "--max-payload", "99", "--max-bytes", "9999",
-		"--binary=false")
-	assert.Contains(t, r.out, contents)
-	assert.Contains(t, r.err, "the source was in use by 1 connection")
+	r := run(t, "copy", f.home, larger)
+	assert.Equal(t, exitFailed, r.code)
+	assert.Contains(t, r.err, "the source has 1 connection, and the target would lack the later calls")
+	assert.NoFileExists(t, larger)
+	require.NoError(t, f.Close())
+	assert.Contains(t, ok(t, "copy", f.home, larger, "--capacity", "5000000", "--max-payload", "99",
+		"--max-bytes", "9999", "--binary=false"), contents)
 	b, err := file.Open(larger,
 		file.Options{NoCreate: true, Capacity: 5_000_000, MaxPayload: 99, MaxBytes: 9999, Binary: new(false)})
 	require.NoError(t, err, "it has the new settings")
@@ -67,10 +71,83 @@ func TestBackupRestoreAndCopy(t *testing.T) {
 	assert.NoFileExists(t, missing)
 }
 
+// readFolder returns the content of each file.
+func readFolder(t *testing.T, folder string) map[string]string {
+	files := map[string]string{}
+	entries, err := os.ReadDir(folder)
+	require.NoError(t, err)
+	for _, e := range entries {
+		content, _ := os.ReadFile(filepath.Join(folder, e.Name())) // it may be a folder of locks
+		files[e.Name()] = string(content)
+	}
+	return files
+}
+
+// FI-09
+func TestBackup_IsReadOnlyForAllCommands(t *testing.T) {
+	f := newFixture(t, 1, "billing")
+	f.deadLetters("declined")
+	f.send("", "a pen")
+	ok(t, f.on("pause")...)
+	folder := t.TempDir()
+	backup := filepath.Join(folder, "b1.backup")
+	ok(t, "backup", f.home, backup)
+	before := readFolder(t, folder)
+
+	status := ok(t, "status", backup)
+	assert.Contains(t, status, "eventbroker dead-letters ")
+	assert.Contains(t, status, "This is a backup")
+	assert.NotRegexp(t, "eventbroker (redeliver|discard|delete|resume)", status+ok(t, "status", backup, "--json"))
+	assert.Contains(t, ok(t, "peek", backup, "orders"), "a pen")
+	assert.Contains(t, ok(t, "dead-letters", backup, "orders", "billing"), "declined")
+	for _, line := range []string{
+		"send orders x", "create other", "resume orders billing", "redeliver orders billing --all",
+		"discard orders billing --all --yes", "delete orders --group billing --yes", "forget orders order-17",
+	} {
+		r := run(t, slices.Insert(strings.Fields(line), 1, backup)...)
+		assert.Equal(t, exitUsage, r.code, line)
+		assert.Contains(t, r.err, "is a backup, which is read-only; restore it first", line)
+	}
+	assert.Equal(t, before, readFolder(t, folder))
+}
+
+func TestTransfers_WithSwappedOrMissingArgumentsOverwriteNothing(t *testing.T) {
+	f := newFixture(t, 1, "billing")
+	require.NoError(t, f.Close())
+	t.Chdir(filepath.Dir(f.home))
+	empty, err := file.Open("empty.db", file.Options{Binary: new(true)})
+	require.NoError(t, err)
+	require.NoError(t, empty.Close())
+	ok(t, "backup", "orders.db", "orders.backup")
+	ok(t, "backup", "empty.db", "empty.backup")
+	before := readFolder(t, ".")
+	for line, message := range map[string]string{
+		"backup orders.backup orders.db":    "is a backup already",
+		"backup orders.backup lost.db":      "is a backup already",
+		"backup empty.backup orders.backup": "is a backup already",
+		"backup empty.db orders.db":         "replaces only an earlier backup",
+		"backup lost.db orders.backup":      "does not exist",
+		"restore orders.db orders.backup":   "only another backup replaces it",
+		"restore orders.db empty.backup":    "only another backup replaces it",
+		"salvage orders.db empty.backup":    "only another backup replaces it",
+		"copy empty.db orders.db":           "already has topics",
+		"copy lost.db orders.db":            "does not exist",
+		"backup orders.db":                  "FILE",
+		"copy orders.db":                    "TARGET",
+		"restore orders.backup":             "TARGET",
+	} {
+		r := run(t, strings.Fields(line)...)
+		assert.Equal(t, exitUsage, r.code, line)
+		assert.Contains(t, r.err, message, line)
+	}
+	assert.Equal(t, before, readFolder(t, "."))
+}
+
 func TestCopy_ChangesThePartitions(t *testing.T) {
 	f := newFixture(t, 2, "billing")
 	ok(t, "send", f.home, "orders", "first", "--key", "ann", "--partition", "0")
 	ok(t, "send", f.home, "orders", "second", "--key", "ann", "--partition", "1")
+	require.NoError(t, f.Close())
 	for _, value := range []string{"12", "orders=012"} {
 		wider := filepath.Join(t.TempDir(), "wider.db")
 		r := run(t, "copy", f.home, wider, "--partitions", value)
