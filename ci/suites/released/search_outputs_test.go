@@ -21,14 +21,16 @@ func (l outputLister) listSearchAndLimits() {
 	l.request("web GET /?api=search", http.MethodGet, page+"?api=search&id=a", token)
 }
 
-// listClusterSalvage checks and salvages a new cluster while a client uses it.
+// listClusterSalvage checks and salvages a new cluster.
 func (l outputLister) listClusterSalvage() {
 	program := l.tree.build(l.t, commandFolder)
 	l.create(l.servers.URL(), "mails")
 	l.startUntil(`INFO (ready)`, program, "replica", "--server", l.servers.URL(), "--name", "mails")
 	cluster := l.servers.URL() + "/mails"
 	l.command("copy limited.db", cluster)
-	l.startUntil(`(/metrics)`, program, "metrics", cluster, "--json", "--timeout=2m", "--listen=127.0.0.1:0")
+	if l.tree != todaysTree(l.t) { // 0.6.0 has the key clients only for a cluster in use, which this version refuses
+		l.startUntil(`(/metrics)`, program, "metrics", cluster, "--json", "--timeout=2m", "--listen=127.0.0.1:0")
+	}
 	l.command("check", cluster)
 	l.command("salvage", cluster, "mails.db")
 	require.Contains(l.t, l.api["eventbroker check"], "exit code 0", l.tree.name)
