@@ -175,19 +175,23 @@ type outcome struct {
 	Lists    map[string][]string // what has an order
 	attempts map[string]int      // by group and payload
 	history  map[string]bool     // by payload
+	reasons  map[string]string   // by group: its last failure
 }
 
 // finish sends a new record of each key, and lets the groups handle everything, with their dead letters at the end.
 func (s *scene) finish(h Home, partitions int) outcome {
 	b := open(s.t, h)
 	defer b.Close() //nolint:errcheck // always nil
-	o := outcome{map[string][]string{}, map[string]int{}, map[string]bool{}}
+	o := outcome{map[string][]string{}, map[string]int{}, map[string]bool{}, map[string]string{}}
 	addTo := func(list string, values ...any) { o.Lists[list] = append(o.Lists[list], fmt.Sprint(values...)) }
 	status := must(b.Inspect("t"))
 	require.Equal(s.t, partitions, status.Partitions)
 	addTo("delayed", status.Delayed, status.NextDue)
 	for _, g := range status.Groups {
-		addTo("counters", g.Name, g.Order, g.Lag, g.DeadLetters, g.Acknowledged, g.Failed, g.Reason, g.FailedAt)
+		addTo("counters", g.Name, g.Order, g.Lag, g.DeadLetters, g.Acknowledged, g.Failed)
+		if g.Reason != "" {
+			o.reasons[g.Name] = fmt.Sprint(g.Reason, g.FailedAt)
+		}
 		addTo("paused", g.PausedSince)
 		must(b.Resume("t", g.Name))
 	}
@@ -279,6 +283,10 @@ func TestCopy_ToOtherPartitionsKeepsKeysAndProgress(t *testing.T) {
 				copied++
 				got := s.finish(to, n)
 				require.Equal(t, wanted.Lists, got.Lists, "%d to %d partitions", s.partitions, n)
+				require.Subset(t, wanted.reasons, got.reasons)
+				if summary.Repartitioned.Restarted == 0 { // otherwise the record may have lost its reason (MV-07)
+					require.Equal(t, wanted.reasons, got.reasons)
+				}
 				for payload := range wanted.history {
 					require.True(t, got.history[payload], "%s is retained again", payload)
 				}

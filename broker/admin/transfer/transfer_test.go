@@ -405,7 +405,7 @@ func TestCopy_OnlyReadsABackup(t *testing.T) {
 	before := filesOf(backup)
 	restored := copyTo(t, backup, newFile(t), Changes{})
 	assert.Equal(t, before, filesOf(backup))
-	require.NoError(t, os.Chmod(backup.Path, 0o640)) // Windows keeps only a part of a mode
+	require.NoError(t, os.Chmod(backup.Path, 0o600)) // Windows keeps only a part of a mode
 	assert.Equal(t, must(os.Stat(backup.Path)).Mode(), must(os.Stat(restored.Path)).Mode())
 	assert.Len(t, must(os.ReadDir(filepath.Dir(backup.Path))), 1, "it has no lock file")
 }

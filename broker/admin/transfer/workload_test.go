@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -128,6 +129,9 @@ func (w *workload) describe(group string) {
 	isCut := !status.HistoryCutAt.IsZero()
 	status.HistoryCutAt = time.Time{} // it comes from the real clock
 	for i, g := range status.Groups {
+		if !w.hasReason(g.Name, g.Reason) { // a copy leaves it out (MV-07)
+			status.Groups[i].Reason, status.Groups[i].FailedAt = "", time.Time{}
+		}
 		// A partition keeps at most one due time for each second of the real clock, so this one depends on the pace.
 		if g.WaitingSince.Year() > 1970 {
 			status.Groups[i].WaitingSince = time.Date(1971, 1, 1, 0, 0, 0, 0, time.UTC)
@@ -139,6 +143,13 @@ func (w *workload) describe(group string) {
 	for _, f := range failures {
 		w.log(f.Record.String(), f.Record.Attributes, f.Record.Attempt, f.Record.Delivery, f.Reason, f.Member, f.Time)
 	}
+}
+
+// hasReason reports whether a record or a dead letter of the group has the reason.
+func (w *workload) hasReason(group, reason string) bool {
+	isPending := func(p event.PendingRecord) bool { return p.Reason == reason }
+	return slices.ContainsFunc(must(w.Pending("t", group, event.MaxPage)), isPending) ||
+		slices.ContainsFunc(must(w.Failures("t", group)), func(f event.Failure) bool { return f.Reason == reason })
 }
 
 func (w *workload) step(group string) {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"sync"
 	"testing"
@@ -113,4 +114,17 @@ func TestBackup_Refused(t *testing.T) {
 		require.Equal(t, content, must(os.ReadFile(other)), why)
 	}
 	require.NoError(t, b.Close())
+}
+
+func TestBackup_HasNoBytesOfRemovedMessages(t *testing.T) {
+	b := must(pubsub.New(pubsub.Options{Journal: open(t, newPath(t), disk.Options{})}))
+	must(b.CreateTopic("t", pubsub.Retain(2)))
+	for _, payload := range []string{"<gone>", "<kept 1>", "<kept 2>"} {
+		must(b.Publish("t", payload))
+	}
+	path := newPath(t)
+	require.NoError(t, disk.Backup(b, path))
+	require.NoError(t, b.Close())
+	found := regexp.MustCompile(`<(gone|kept \d)>`).FindAllString(string(must(os.ReadFile(path))), -1)
+	assert.Equal(t, []string{"<kept 1>", "<kept 2>"}, found)
 }
