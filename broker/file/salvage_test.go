@@ -127,7 +127,7 @@ func (s *store) checkpointAt(ep epoch) (checkpoint, error) {
 func (l *ledger) drainCopy(t *testing.T, content []byte) map[string]handout {
 	path := tempPath(t)
 	require.NoError(t, os.WriteFile(path, content, 0o600))
-	b, c := connect(t, path, Options{}, ledgerTuning())
+	b, c := connect(t, restored(t, path), Options{}, ledgerTuning())
 	defer os.RemoveAll(filepath.Dir(path)) //nolint:errcheck // the test removes the rest
 	defer kill(b, c)
 	return l.drainAll(b)
@@ -222,11 +222,14 @@ func TestSalvage_CorrectsABitInTheCheckpointOfARelease(t *testing.T) {
 		content[b.Offset+b.Size/3] ^= 0x10
 		path := tempPath(t)
 		require.NoError(t, os.WriteFile(path, content, 0o600))
-		d := must(salvageTo(path, path+".new"))
-		assert.Equal(t, remote.Damage{Faults: d.Faults}, d)
-		assert.Len(t, d.Faults, 1)
-		require.NoError(t, os.WriteFile(path, unpack(sample), 0o600))
-		must(salvageTo(path, path+".whole"))
+		synctest.Test(t, func(t *testing.T) { // at the time of the sample, because a salvage drops what has expired
+			time.Sleep(time.Minute)
+			d := must(salvageTo(path, path+".new"))
+			assert.Equal(t, remote.Damage{Faults: d.Faults}, d)
+			assert.Len(t, d.Faults, 1)
+			require.NoError(t, os.WriteFile(path, unpack(sample), 0o600))
+			must(salvageTo(path, path+".whole"))
+		})
 		level := levelOfSample(sample)
 		assert.Equal(t, answersOf(t, level, must(os.ReadFile(path+".whole"))),
 			answersOf(t, level, must(os.ReadFile(path+".new"))))

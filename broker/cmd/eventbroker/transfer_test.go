@@ -88,7 +88,7 @@ func TestBackup_IsReadOnlyForAllCommands(t *testing.T) {
 	f := newFixture(t, 1, "billing")
 	f.deadLetters("declined")
 	f.send("", "a pen")
-	ok(t, f.on("pause")...)
+	ok(t, "pause", f.home, "orders", "billing")
 	folder := t.TempDir()
 	backup := filepath.Join(folder, "b1.backup")
 	ok(t, "backup", f.home, backup)
