@@ -119,6 +119,17 @@ var deletions = map[string]struct{ fill, erase func(*markedTopic) }{
 		},
 		func(s *markedTopic) { s.settle("g", event.Ack) },
 	},
+	"window": { // redeliveries, because the log keeps the other records of a window
+		func(s *markedTopic) {
+			s.sendBoth("gone", "kept")
+			s.settle("g", event.Reject, event.Reject)
+			must(s.Redeliver(s.topic, "g", s.deadLetters()))
+			must(s.JoinWith(s.topic, "g", "m", event.Rules{Order: s.order}))
+			must(s.NextAt(s.topic, "g", "m", nil, 2, time.Now()))
+			must(s.Leave(s.topic, "g", "m"))
+		},
+		func(s *markedTopic) { s.settle("g", event.Ack) },
+	},
 	"cancelled": {
 		func(s *markedTopic) {
 			s.send("kept", event.SendOptions{Delay: time.Hour})

@@ -101,8 +101,9 @@ func TestBackup_IsReadOnlyForAllCommands(t *testing.T) {
 	assert.Contains(t, ok(t, "peek", backup, "orders"), "a pen")
 	assert.Contains(t, ok(t, "dead-letters", backup, "orders", "billing"), "declined")
 	for _, line := range []string{
-		"send orders x", "create other", "resume orders billing", "redeliver orders billing --all",
-		"discard orders billing --all --yes", "delete orders --group billing --yes", "forget orders order-17",
+		"send orders x", "create other billing", "resume orders billing", "redeliver orders billing --all",
+		"discard orders billing --all --yes", "delete orders --group billing --yes",
+		"forget orders order-17 --yes",
 	} {
 		r := run(t, slices.Insert(strings.Fields(line), 1, backup)...)
 		assert.Equal(t, exitUsage, r.code, line)
