@@ -334,6 +334,7 @@ def test_a_worker_waits_for_a_restored_file(
     with open_app(path) as app, closing(Broker(path)) as sender:
         work = app.actor(lambda _: go_on.wait(HANG))
         app.finish()
+        sender.client.topics()  # opens the file
         shutil.copy(path, backup)  # the file is idle, so that is like a backup and a restore
         for _ in range(held):
             sender.enqueue(work.message("lost"))

@@ -117,7 +117,7 @@ func TestInspecting_LeavesNothingBehind(t *testing.T) {
 	ok(t, "status", path)
 	ok(t, "peek", path, "orders")
 	ok(t, "check", path)
-	ok(t, "backup", path, filepath.Join(t.TempDir(), "copy.db"))
+	ok(t, "restore", path, filepath.Join(t.TempDir(), "copy.db"))
 	files, err := os.ReadDir(filepath.Dir(path))
 	require.NoError(t, err)
 	assert.Len(t, files, 1)
