@@ -15,12 +15,12 @@ import (
 )
 
 // A Streamed is a [remote.Streamed]: a state whose records, dead letters and ids may be in blocks. It has the same
-// bytes as a [stored.State] that has them all in memory.
+// bytes as a [stored.State] that has them all in memory, except for what a copy leaves out.
 type Streamed struct {
 	File *stored.File
 	remote.BlockReader
 
-	hasForgottenIDs bool // Encode must leave them out
+	isExport bool // Encode must leave out the forgotten ids, and the reasons of deleted records
 }
 
 var _ remote.Streamed = (*Streamed)(nil)
@@ -28,6 +28,7 @@ var _ remote.Streamed = (*Streamed)(nil)
 // NewStreamed takes over the file, and reads no block. It copies what a running broker would change in the file, so
 // that broker may get further calls, as long as the blocks stay readable.
 func NewStreamed(file *stored.File, from remote.BlockReader) *Streamed {
+	file.Image.Senders = nil // no copy needs them, and they may still have records that are settled by now
 	for _, r := range readersOf(file, from) {
 		for group, letters := range r.blocks.Letters {
 			r.blocks.Letters[group] = letters.Clone()
@@ -43,13 +44,13 @@ func NewStreamed(file *stored.File, from remote.BlockReader) *Streamed {
 			}
 		}
 	}
-	return &Streamed{File: file, BlockReader: from, hasForgottenIDs: true}
+	return &Streamed{File: file, BlockReader: from, isExport: true}
 }
 
 // Encode implements [remote.Streamed]. It does not change the state.
 func (s *Streamed) Encode(level codec.Level, w io.Writer) (err error) {
 	defer remote.CatchBlockError(&err)
-	e := &encoder{out: level.NewEncoder(w), hasForgottenIDs: s.hasForgottenIDs}
+	e := &encoder{out: level.NewEncoder(w), isExport: s.isExport}
 	state := s.File.Image
 	e.write(state, codec.Fields{&state.Topics: func() {
 		e.writeMap(maps.Keys(state.Topics), func(name string) {
@@ -62,9 +63,9 @@ func (s *Streamed) Encode(level codec.Level, w io.Writer) (err error) {
 
 // An encoder writes the lists that may be in blocks item by item, and leaves all other fields to package codec.
 type encoder struct {
-	topicReader     // of the current topic
-	out             *codec.Encoder
-	hasForgottenIDs bool
+	topicReader // of the current topic
+	out         *codec.Encoder
+	isExport    bool
 }
 
 func (e *encoder) write(pointer any, fields codec.Fields) {
@@ -124,6 +125,9 @@ func (e *encoder) writeLog(partition int) {
 
 func (e *encoder) writeGroup(name string) {
 	g := e.topic.Groups[name]
+	if e.isExport {
+		g.Tally = e.copiedCounters(name, e.blocks.Letters[name])
+	}
 	count := len(g.Dead) + e.blocks.Letters[name].Len()
 	causes := newCauseList(count, bufferBytes)
 	e.write(&g, codec.Fields{
@@ -170,7 +174,7 @@ func (e *encoder) writeDelayQueue(partition int) {
 // writeIDs reads the ids twice, because their number comes first.
 func (e *encoder) writeIDs() {
 	mayBeRemembered := func(stored.IDPlace) bool { return true }
-	if e.hasForgottenIDs {
+	if e.isExport {
 		mayBeRemembered = e.mayBeRemembered(e.firstKept())
 	}
 	all := e.publishedIDs(mayBeRemembered, nil)
