@@ -3,12 +3,14 @@
 import os
 import threading
 import time
+import uuid
 from contextlib import closing, contextmanager
 from enum import Enum
 from typing import TYPE_CHECKING, Any
 
 import dramatiq
 import pytest
+from dramatiq.rate_limits.backends.stub import StubBackend as StubLimits
 from dramatiq.results import ResultMissing, Results
 from dramatiq.results.backends.stub import StubBackend
 from handlers import HANG, eventually, location
@@ -144,6 +146,38 @@ def test_an_enum_has_the_key_of_its_value(app: App) -> None:
         work.send(argument)
     keys = [record.key for record in app.client.peek(*QUEUE, 0)]
     assert keys == [b"acme", b"acme", b"7", b"7", b"True"]
+
+
+def test_a_uuid_as_the_option_key_lasts_through_delays_and_retries(app: App) -> None:
+    key = uuid.UUID(int=7)
+    work = app.actor(fail_if_bad, max_retries=1, max_backoff=2)
+    assert work.send_with_options(args=("bad",), key=key).options["key"] is key
+    work.send_with_options(args=("late and bad",), key=key, delay=HOUR)
+    app.client.end_delays("default")
+    assert len(app.finish()) == 2
+    assert app.calls == ["bad", "bad", "late and bad", "late and bad"]
+    assert [one.record.key for one in app.client.failures(*QUEUE)] == [str(key).encode()] * 2
+
+
+def test_a_uuid_is_a_key_in_a_pipeline_and_in_the_callback_of_a_group(app: App) -> None:
+    class Keys(dramatiq.Middleware):
+        def before_process_message(self, _broker: Any, message: Any) -> None:
+            keys[message.args[0]] = message.record.key
+
+    def step(number: int) -> Any:
+        key = uuid.UUID(int=number)
+        return work.message_with_options(args=(number,), key=key, pipe_ignore=True)
+
+    keys: dict[int, bytes] = {}
+    app.broker.add_middleware(Keys())
+    app.broker.add_middleware(dramatiq.middleware.GroupCallbacks(StubLimits()))
+    work = app.actor()
+    dramatiq.pipeline([step(1), step(2), step(3)], broker=app.broker).run()
+    group = dramatiq.group([step(4)], broker=app.broker)
+    group.add_completion_callback(step(5))
+    group.run()
+    assert app.finish() == []
+    assert keys == {number: str(uuid.UUID(int=number)).encode() for number in range(1, 6)}
 
 
 def test_an_empty_key_is_logged_once(app: App, caplog: pytest.LogCaptureFixture) -> None:

@@ -275,9 +275,8 @@ class Broker(dramatiq.Broker):
     def _send(self, message: dramatiq.Message[Any], key: bytes | None, delay: float) -> Position:
         topic = message.queue_name
         new_id = uuid.uuid4().hex if delay else None  # a retry repeats the message_id
-        if "eta" in message.options:  # a worker would send the message again, behind later ones
-            message = message.copy()
-            del message.options["eta"]
+        message = message.copy(options=_with_text_keys(message.options))
+        message.options.pop("eta", None)  # a worker would send the message again, behind later ones
         payload = message.encode()
 
         def create_and_send(client: EventBroker[bytes]) -> Position:
@@ -289,6 +288,25 @@ class Broker(dramatiq.Broker):
             return send(topic, payload)
 
         return self._call(create_and_send)
+
+
+def _with_text_keys(options: dict[str, Any]) -> dict[str, Any]:
+    """Return a copy with the text of each key that is a UUID, because JSON has no such type.
+
+    The options also hold the next step of a pipeline, and the callbacks of a group.
+    """
+
+    def convert(message: dict[str, Any]) -> dict[str, Any]:
+        return message | {"options": _with_text_keys(message["options"])}
+
+    options = dict(options)
+    if isinstance(options.get("key"), uuid.UUID):
+        options["key"] = str(options["key"])
+    if target := options.get("pipe_target"):
+        options["pipe_target"] = convert(target)
+    if callbacks := options.get("group_completion_callbacks"):
+        options["group_completion_callbacks"] = [convert(one) for one in callbacks]
+    return options
 
 
 def _find_file(address: str | PathLike[str]) -> Path | None:
