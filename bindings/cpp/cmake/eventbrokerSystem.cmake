@@ -5,8 +5,9 @@
 function(eventbroker_add_target library link_dir)
   set(target eventbroker::eventbroker)
   add_library(${target} SHARED IMPORTED)
-  set_target_properties(${target} PROPERTIES IMPORTED_LOCATION "${library}" INTERFACE_INCLUDE_DIRECTORIES "${ARGN}"
-                                             INTERFACE_COMPILE_FEATURES cxx_std_23)
+  set_target_properties(${target} PROPERTIES IMPORTED_LOCATION "${library}" INTERFACE_INCLUDE_DIRECTORIES "${ARGN}")
+  # If any folder enables C++, CMake checks this feature also in a folder that has no C++ compiler, and fails.
+  set_property(TARGET ${target} PROPERTY INTERFACE_COMPILE_FEATURES "$<$<BOOL:$<CXX_COMPILER_ID>>:cxx_std_23>")
   if(MSVC)
     # With /OPT:REF, the default of release builds, Microsoft's linker drops parts of an import library from MinGW.
     set(import_library "${CMAKE_BINARY_DIR}/eventbroker_msvc.lib")
@@ -23,7 +24,9 @@ function(eventbroker_add_target library link_dir)
   elseif(WIN32)
     set_property(TARGET ${target} PROPERTY IMPORTED_IMPLIB "${link_dir}/eventbroker.lib")
   else()
-    set_target_properties(${target} PROPERTIES INTERFACE_COMPILE_OPTIONS -pthread INTERFACE_LINK_OPTIONS -pthread)
+    # CUDA's nvcc refuses the bare flag.
+    set_target_properties(${target} PROPERTIES INTERFACE_COMPILE_OPTIONS "$<$<COMPILE_LANGUAGE:C,CXX>:-pthread>"
+                                               INTERFACE_LINK_OPTIONS "$<HOST_LINK:-pthread>")
   endif()
   if(APPLE) # otherwise CMake adds no rpath
     set_property(TARGET ${target} PROPERTY IMPORTED_SONAME @rpath/libeventbroker.so.2)

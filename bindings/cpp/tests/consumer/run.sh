@@ -30,6 +30,14 @@ with_find_package() {
     run "$work/c/consumer" "${prints[c]}"
 }
 
+# with_cpp_subfolder NAME OPTION...
+with_cpp_subfolder() {
+    cmake -S "$here/c" -B "$work/$1" -DMIXED=ON "${@:2}"
+    cmake --build "$work/$1"
+    run "$work/$1/consumer" "${prints[c]}"
+    run "$work/$1/tests/cpp_consumer" "${prints[cpp]}"
+}
+
 # with_cmake NAME [OPTION]...: also installs the program, which takes only the library along.
 with_cmake() {
     local project=$work/$1 files
@@ -91,6 +99,8 @@ main() {
     install_and_move
     install_without_library
     with_find_package
+    with_cpp_subfolder mixed-package -DCMAKE_PREFIX_PATH="$moved"
+    with_cpp_subfolder mixed-checkout -DSOURCE="$binding" -DEVENTBROKER_LIBRARY_DIR="$moved/lib"
     with_cmake package -DCMAKE_PREFIX_PATH="$moved"
     with_cmake archive -DSOURCE="$moved"
     with_cmake checkout -DSOURCE="$binding"

@@ -1,7 +1,14 @@
-# A C project that uses the installed library, without a C++ compiler.
+# A C project that uses the installed library, or the CMakeLists.txt in SOURCE. It needs a C++ compiler only with MIXED.
 cmake_minimum_required(VERSION 4.4)
 project(consumer LANGUAGES C)
-find_package(eventbroker 0.1 REQUIRED)
+if(SOURCE)
+  add_subdirectory("${SOURCE}" eventbroker)
+else()
+  find_package(eventbroker 0.1 REQUIRED)
+endif()
 add_executable(consumer main.c)
 target_link_libraries(consumer PRIVATE eventbroker::eventbroker)
 eventbroker_copy_dll(consumer)
+if(MIXED)
+  add_subdirectory(tests)
+endif()
