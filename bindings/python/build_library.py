@@ -150,8 +150,7 @@ class LibraryHook(BuildHookInterface[Any]):
         build_data["shared_scripts"][str(built / target.program)] = target.program
         if editable:
             return
-        self._write_notices(built / "NOTICES")
-        for file in (built / target.library, built / target.accelerator, built / "NOTICES"):
+        for file in (built / target.library, built / target.accelerator):
             if file.exists():
                 build_data["force_include"][str(file)] = f"eventbroker/{file.name}"
         build_data["pure_python"] = False
@@ -216,13 +215,6 @@ class LibraryHook(BuildHookInterface[Any]):
         if built.returncode != 0:
             self.app.abort(f"eventbroker's library could not be built: {built.stderr.strip()}")
 
-    def _write_notices(self, file: Path) -> None:
-        """Write the licences of all projects that the library or the program contains."""
-        listed = self._run_buildlib("-notices", "./cabi", _PROGRAM)
-        if listed.returncode != 0:
-            self.app.abort(f"eventbroker's licences could not be listed: {listed.stderr.strip()}")
-        file.write_text(listed.stdout, "utf-8", newline="\n")
-
     def _build_accelerator(self, folder: Path) -> None:
         built = self._run(sys.executable, Path(self.root) / "accel" / "build.py", folder)
         if built.returncode != 0:
@@ -279,6 +271,6 @@ def _go_files(sources: Path) -> Iterator[Path]:
     """Yield the files that the library and the program are built from."""
     yield from (sources / name for name in ("go.mod", "go.sum", "cabi/symbols.txt"))
     page = (f"broker/admin/web/**/*.{kind}" for kind in ("html", "css", "js", "svg"))
-    go = ("broker/**/*.go", "cabi/**/*.go", "cabi/**/*.s")
+    go = ("broker/**/*.go", "cabi/**/*.go")
     for pattern in (*go, "cabi/*.c", "cabi/*.h", "cabi/*.map", *page):
         yield from (f for f in sorted(sources.glob(pattern)) if not f.name.endswith("_test.go"))

@@ -13,13 +13,19 @@ const preface = `This software contains code of the projects below, under these 
 runtime and standard library have the same licence as golang.org/x/sys.
 `
 
-// printNotices prints the licences of the other modules that the packages import.
+// printNotices prints the licences of the other modules that the packages import on any supported system.
 func printNotices(out io.Writer, packages []string) error {
 	const format = "{{with .Module}}{{if not .Main}}{{.Path}} {{.Dir}}{{end}}{{end}}"
 	args := slices.Concat([]string{"list", "-mod=readonly", "-buildvcs=false", "-deps", "-f", format}, packages)
-	listed, err := goCommand("", args...).Output()
-	if err != nil {
-		return fmt.Errorf("go list: %w", err)
+	var listed []byte
+	for _, system := range []string{"linux", "darwin", "windows"} {
+		command := goCommand("", args...)
+		command.Env = append(command.Env, "GOOS="+system, "GOARCH=amd64")
+		modules, err := command.Output()
+		if err != nil {
+			return fmt.Errorf("go list: %w", err)
+		}
+		listed = append(listed, modules...)
 	}
 	text := []byte(preface)
 	for _, line := range slices.Compact(slices.Sorted(strings.Lines(string(listed)))) {
@@ -30,7 +36,7 @@ func printNotices(out io.Writer, packages []string) error {
 		}
 		text = fmt.Appendf(text, "\n---- %s ----\n\n%s", module, licences)
 	}
-	_, err = out.Write(text)
+	_, err := out.Write(text)
 	return err
 }
 

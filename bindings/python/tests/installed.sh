@@ -51,7 +51,7 @@ check_archives() {
     contains "$listing" '/LICENSE$' '/NOTICES$' '/go/go.sum$' '/go/broker/event/.*\.go$' '/go/cabi/shim.c$' '/py.typed$'
     ! grep -E '^l|_test\.go$' <<<"$listing" || die 'the sdist contains links or tests'
     [[ $wheel == */eventbroker-*-py3-none-manylinux_* ]] || die "$wheel is not tagged manylinux"
-    contains "$("$venv/bin/python" -m zipfile -l "$wheel")" 'licenses/LICENSE ' 'eventbroker/NOTICES ' \
+    contains "$("$venv/bin/python" -m zipfile -l "$wheel")" 'licenses/LICENSE ' 'licenses/NOTICES ' \
         'eventbroker/libeventbroker.so.2 ' 'py.typed ' 'scripts/eventbroker '
 }
 

@@ -92,8 +92,7 @@ def test_a_wheel_contains_the_library(tmp_path: Path, run_python: RunPython) -> 
 def check_metadata(folder: Path) -> None:
     """It names every licence in the wheel, and has no link, because no page is published."""
     of_library = (CHECKOUT / "cabi" / "NOTICES").read_text("utf-8")
-    assert (folder / "licenses" / "NOTICES").read_text("utf-8") == of_library
-    notices = (folder.parent / "eventbroker" / "NOTICES").read_text("utf-8")
+    notices = (folder / "licenses" / "NOTICES").read_text("utf-8")
     assert "---- github.com/spf13/cobra ----" in notices  # only the program has it
     assert set(of_library.splitlines()) <= set(notices.splitlines())
     phrases = {
@@ -104,6 +103,7 @@ def check_metadata(folder: Path) -> None:
     metadata = (folder / "METADATA").read_text("utf-8")
     licences = " AND ".join(name for name, phrase in phrases.items() if phrase in notices)
     assert f"\nLicense-Expression: {licences}\n" in metadata
+    assert "\nLicense-File: NOTICES\n" in metadata
     assert "help(eventbroker)" in metadata
     assert re.findall(r"\]\(|\]: |://", metadata) == []
 
@@ -218,7 +218,7 @@ def run(command, env, **options):
     if command[1] == "build":
         commands = struct.pack("<4I6I", 0x19, 16, 0, 0, 0x32, 24, 1, 12 << 16, 0, 0)
         command[command.index("-o") + 1].write_bytes(bytes(32) + commands)
-    elif command[1] == "run" and "-notices" not in command:
+    elif command[1] == "run":
         print(command[-3], env["MACOSX_DEPLOYMENT_TARGET"], env["ARCHFLAGS"])
     return subprocess.CompletedProcess(command, 0, "", "")
 subprocess.run = run
@@ -277,9 +277,8 @@ def test_auditwheel_refuses_the_wheel(tmp_path: Path) -> None:
     assert list(tmp_path.iterdir()) == []
 
 
-def test_the_licences_are_copies_of_the_checkouts() -> None:
-    """They are no links, because Git on Windows makes a text file of a link."""
-    assert (PROJECT / "NOTICES").read_bytes() == (CHECKOUT / "cabi" / "NOTICES").read_bytes()
+def test_the_licence_is_a_copy_of_the_checkouts() -> None:
+    """It is no link, because Git on Windows makes a text file of a link."""
     assert (PROJECT / "LICENSE").read_bytes() == (CHECKOUT / "LICENSE").read_bytes()
 
 
