@@ -1,7 +1,7 @@
 // Command buildlib builds the C library in a folder, on every system:
 //
 //	go tool buildlib [-g] [-target GOOS/GOARCH] FOLDER [GO BUILD FLAG]...
-//	go tool buildlib -notices [-target GOOS/GOARCH] PACKAGE...
+//	go tool buildlib -notices PACKAGE...
 //
 // For another system, give -target and set CC; with the variable GOOS, Go would build this command for that system.
 // The last arguments go to `go build`, for example -tags or -asan.
@@ -84,9 +84,12 @@ func build(folder, strip string, flags []string) error {
 	}
 	// The same sources give the same file, wherever they are. Go asks Git for nothing, because
 	// Git refuses a checkout that belongs to another user.
+	flags, err = goFlags(sources, "-buildid= "+strip+` -extldflags "`+linker+`"`, flags)
+	if err != nil {
+		return err
+	}
 	args := []string{
 		"build", "-buildmode=c-shared", "-trimpath", "-buildvcs=false", "-mod=readonly",
-		"-ldflags=-buildid= " + strip + ` -extldflags "` + linker + `"`,
 		"-o", filepath.Join(work, target.library),
 	}
 	if err := goCommand(sources, slices.Concat(args, flags, []string{"."})...).Run(); err != nil {

@@ -32,15 +32,19 @@ cpp_signal_handlers() { # RUNS
 
 # plain_build RUNS: tests a library that Go has built without any flag of ours.
 plain_build() {
-    local program folder=$build/lib-plain
-    go build -buildmode=c-shared -o "$folder/libeventbroker.so.2" ./cabi
+    go build -buildmode=c-shared -o "$build/lib-plain/libeventbroker.so.2" ./cabi
+    test_other_library "$build/lib-plain" "$1"
+}
+
+test_other_library() { # FOLDER RUNS
+    local program folder=$1
     cpp_build signal_handlers
     export LD_LIBRARY_PATH=$folder
     for program in "$build/bin/adapter-c" "$build/test-cpp/tests/signal_handlers"; do
         [[ $(ldd "$program") == *"$folder/"* ]] || die "$program does not load the library in $folder"
     done
     conform_run --rounds 1 --profile core --adapter "plain='$build/bin/adapter-c'"
-    "$build/test-cpp/tests/signal_handlers" "$1"
+    "$build/test-cpp/tests/signal_handlers" "$2"
 }
 
 # newest_go_build takes the Go that pip's build takes. The library depends on the order in which the runtime calls C.
@@ -51,7 +55,8 @@ newest_go_build() {
     export GOTOOLCHAIN=local PATH=$folder/go/bin:$PATH
     use_users_flags
     go version
-    plain_build 200
+    cabi/build.sh "$build/lib-newest"
+    test_other_library "$build/lib-newest" 200
     cmake -S cabi/test -B "$build/test-c" -G Ninja -DEVENTBROKER_LIBRARY_DIR="$build/lib"
     cmake --build "$build/test-c" --target environment signal_state sigwait stop_in_handler
     for program in environment signal_state sigwait stop_in_handler; do "$build/test-c/$program"; done
