@@ -18,6 +18,10 @@ func parseAddresses(urls string) (addresses []*url.URL, err error) {
 	urls = strings.TrimSuffix(strings.TrimSpace(urls), ",")
 	for address := range strings.SplitSeq(spaceBeforeScheme.ReplaceAllString(urls, "$1,$2"), ",") {
 		u, valid := parseURL(strings.TrimSpace(address))
+		// In nats://to,ken@host, the first half of the token would become a host, and reach the name server.
+		if valid && u.User != nil && !strings.Contains(address, "://") && len(addresses) > 0 {
+			valid = addresses[len(addresses)-1].User != nil
+		}
 		if !valid {
 			return nil, invalid("url", "must look like nats://host:4222 or tls://user:password@host:4222, "+
 				"with commas between several servers and percent-encoding in passwords")
@@ -32,8 +36,12 @@ func parseURL(address string) (u *url.URL, valid bool) {
 		address = "nats://" + address
 	}
 	u, err := url.Parse(address)
-	return u, err == nil && u.Hostname() != "" && slices.Contains([]string{"nats", "tls", "ws", "wss"}, u.Scheme) &&
-		!strings.Contains(u.Path+u.RawQuery+u.Fragment, "@") // then the host is a part of the password
+	if err != nil || u.Hostname() == "" || !slices.Contains([]string{"nats", "tls", "ws", "wss"}, u.Scheme) {
+		return nil, false
+	}
+	// In both cases, the host has a part of the password.
+	lacksAt := strings.Contains(u.Hostname(), ":") && !strings.HasPrefix(u.Host, "[")
+	return u, !lacksAt && !strings.Contains(u.Path+u.RawQuery+u.Fragment, "@")
 }
 
 // checkIgnored fails if nats.go would ignore a path, query or fragment, or if such a part asks for security that the

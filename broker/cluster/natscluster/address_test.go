@@ -21,6 +21,7 @@ func TestAddress_Lists(t *testing.T) {
 		" a:1 , tls://b, ":                   "[nats://a:1 tls://b]",
 		"nats://a, nats://b":                 "[nats://a nats://b]",
 		"a nats://u:p@b\n\tTLS://c wss://d,": "[nats://a nats://u:p@b tls://c wss://d]",
+		"t@a,t@[::1]:1,nats://c,nats://t@d":  "[nats://t@a nats://t@[::1]:1 nats://c nats://t@d]",
 		"nats://a/b c":                       "[nats://a/b%20c]",
 	} {
 		addresses, err := parseAddresses(list)
@@ -28,7 +29,7 @@ func TestAddress_Lists(t *testing.T) {
 		assert.Equal(t, want, fmt.Sprint(addresses))
 	}
 	for _, list := range []string{"", " , ", ",a", "a,,b", "a,,", "a b", "http://host", "nats://secret/1@host",
-		"nats://secret word@host"} {
+		"nats://secret word@host", "nats://secret,en@host", "nats://me:secret10.0.0.1:4222"} {
 		_, err := parseAddresses(list)
 		require.ErrorIs(t, err, broker.ErrInvalidArgument, list)
 		assert.NotContains(t, err.Error(), "secret")

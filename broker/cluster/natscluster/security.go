@@ -13,6 +13,7 @@ import (
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nkeys"
 
+	"github.com/eventbroker/eventbroker/broker/internal/address"
 	"github.com/eventbroker/eventbroker/broker/internal/osfile"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
@@ -36,17 +37,17 @@ func (s Security) apply(o *nats.Options) error {
 	}
 	if s.Credentials != "" {
 		if err := useCredentials(o, s.Credentials); err != nil {
-			return invalid("credentials", "%v", err)
+			return invalid("credentials", "%s", address.Hide(err.Error(), s.Credentials))
 		}
 	}
 	if s.CA != "" {
 		if err := useAuthorities(o, s.CA); err != nil {
-			return invalid("ca", "%v", err)
+			return invalid("ca", "%s", address.Hide(err.Error(), s.CA))
 		}
 	}
 	if s.Certificate != "" {
 		if err := useCertificate(o, s.Certificate, s.Key); err != nil {
-			return invalid("certificate", "%v", err)
+			return invalid("certificate", "%s", address.Hide(err.Error(), s.Certificate, s.Key))
 		}
 	}
 	for _, option := range s.NATS {

@@ -24,7 +24,7 @@ type home struct {
 	path    string // empty for a cluster
 	servers string // may contain passwords, so never print it
 	name    string // the name of the cluster
-	shown   string // the argument without its passwords
+	shown   string // the argument without its secrets
 }
 
 // parseHome reads the argument BROKER.
@@ -44,7 +44,7 @@ func parseHome(argument string) (home, error) {
 
 func (h home) isCluster() bool { return h.path == "" }
 
-// String returns the home without passwords.
+// String returns the home without secrets.
 func (h home) String() string { return h.shown }
 
 // absolute is String with the absolute path of a file, if the file still exists.

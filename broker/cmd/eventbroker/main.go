@@ -66,7 +66,8 @@ func main() {
 type app struct {
 	in          io.Reader
 	out         io.Writer // results; execute reports a failed write, so commands need not
-	err         io.Writer // questions, progress and warnings
+	err         io.Writer // questions, progress and warnings; execute makes it hide secrets
+	given       []string  // the command line and $NATS_URL, whose secrets no message may repeat
 	interactive bool      // whether a person can answer a question
 	redirected  bool      // whether in is a file or a pipe
 	inspects    bool      // whether the command changes nothing by itself
@@ -92,6 +93,8 @@ func usagef(format string, args ...any) error { return usageError{fmt.Errorf(for
 func (a *app) execute(ctx context.Context, args []string) int {
 	out := &checkedWriter{Writer: a.out}
 	a.out = out
+	a.given = append([]string{os.Getenv("NATS_URL")}, args...)
+	a.err = address.HidingWriter{Writer: a.err, Texts: a.given}
 	root := a.rootCommand()
 	started := false
 	root.PersistentPreRunE = func(cmd *cobra.Command, _ []string) error {
@@ -120,7 +123,7 @@ func (a *app) execute(ctx context.Context, args []string) int {
 	if !started || errors.As(err, new(*nameError)) { // half a value may be the cause
 		err = errors.Join(err, checkValuesAreWhole(cmd, args))
 	}
-	message := address.WithoutPasswords(err.Error(), args)
+	message := address.Hide(err.Error(), a.given...)  // while its characters are unchanged
 	message = strings.ReplaceAll(message, "\t", "  ") // cobra indents with tabs
 	message = printableLines(message)
 	if ctx.Err() != nil {

@@ -10,6 +10,7 @@ import (
 	"unicode/utf16"
 
 	"github.com/eventbroker/eventbroker/broker/admin"
+	"github.com/eventbroker/eventbroker/broker/internal/address"
 	"github.com/eventbroker/eventbroker/broker/internal/figure"
 )
 
@@ -29,9 +30,10 @@ func (w *checkedWriter) Write(p []byte) (n int, err error) {
 // report prints the result of a command: the value with --json, and otherwise the text.
 func (a *app) report(value any, format string, args ...any) {
 	if a.json {
-		_ = a.printJSON(value) // execute reports it
+		line, _ := encodeJSON(value) // every result can be encoded
+		fmt.Fprint(a.out, address.HideWhole(line, a.given...))
 	} else {
-		fmt.Fprintln(a.out, printableLines(fmt.Sprintf(format, args...)))
+		fmt.Fprintln(a.out, printableLines(address.HideWhole(fmt.Sprintf(format, args...), a.given...)))
 	}
 }
 
@@ -45,13 +47,22 @@ func (a *app) warn(format string, args ...any) {
 	fmt.Fprintln(a.err, "eventbroker: warning:", printableLines(fmt.Sprintf(format, args...)))
 }
 
-// printJSON prints the value on one line. It escapes all characters that a terminal would obey.
+// printJSON prints the value on one line.
 func (a *app) printJSON(value any) error {
+	line, err := encodeJSON(value)
+	if err == nil {
+		_, err = io.WriteString(a.out, line)
+	}
+	return err
+}
+
+// encodeJSON returns the value as one line. It escapes all characters that a terminal would obey.
+func encodeJSON(value any) (string, error) {
 	var encoded, line strings.Builder
 	encoder := json.NewEncoder(&encoded)
 	encoder.SetEscapeHTML(false)
 	if err := encoder.Encode(value); err != nil {
-		return err
+		return "", err
 	}
 	for _, r := range encoded.String() {
 		if r == '\n' || unicode.IsGraphic(r) {
@@ -62,8 +73,7 @@ func (a *app) printJSON(value any) error {
 			fmt.Fprintf(&line, `\u%04x`, unit)
 		}
 	}
-	_, err := io.WriteString(a.out, line.String())
-	return err
+	return line.String(), nil
 }
 
 // printableLines escapes all characters that a terminal would obey, except line feeds.

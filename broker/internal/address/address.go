@@ -18,20 +18,19 @@ type Address struct {
 	Path    string // empty for a cluster
 	Servers string // may contain passwords, so never print it
 	Name    string // the name of the cluster
-	Shown   string // the text without its passwords
+	Shown   string // the text without its secrets
 }
 
 var schemePattern = regexp.MustCompile(`^([A-Za-z][A-Za-z0-9+]*)://`)
 
 // Parse reads a path, or the URL of a cluster. It refuses the same missing paths as [ParseStrictly], which would accept
-// a mistyped name once the file exists. Its errors call the text by the name subject. They may quote the text, so pass
-// them through [WithoutPasswords].
+// a mistyped name once the file exists. Its errors call the text by the name subject, and show no secret.
 func Parse(text, subject string) (Address, error) {
 	if !isPath(text) {
 		return parseCluster(text, subject)
 	}
 	if meaning := misread(text, misreadings); meaning != "" {
-		return Address{}, fmt.Errorf("%q looks like %s.\n%s", text, meaning, useDotSlash)
+		return Address{}, fmt.Errorf("%s looks like %s.\n%s", quote(text), meaning, useDotSlash)
 	}
 	if typo := describeTypo(text); typo != "" {
 		return Address{}, errors.New(strings.Replace(typo, forms, formsWithoutMemory, 1))
@@ -54,6 +53,9 @@ func parseCluster(text, subject string) (Address, error) {
 		return Address{},
 			errors.New(subject + " has *** for the login; put the login back, or set NATS_URL and write nats:///NAME")
 	}
+	if strings.Contains(text, hidden+"/") {
+		return Address{}, errors.New(subject + " has *** for the path of a WebSocket; put the path back")
+	}
 	text = strings.TrimSuffix(text, "/")
 	slash := strings.LastIndex(text, "/")
 	a := Address{Servers: text[:slash], Name: text[slash+1:]}
@@ -68,7 +70,7 @@ func parseCluster(text, subject string) (Address, error) {
 		return Address{}, errors.New(subject + " has a path, query or fragment after a server, " +
 			"which would be ignored; write nats://HOST:PORT/NAME, or nats://HOST1:PORT,HOST2:PORT/NAME")
 	}
-	a.Shown = scheme + withoutLogins(a.Servers[len(scheme):]) + "/" + a.Name
+	a.Shown = withoutSecrets(a.Servers) + onlyName("/"+a.Name)
 	if a.Servers == scheme {
 		a.Servers = os.Getenv("NATS_URL")
 		if a.Servers == "" {

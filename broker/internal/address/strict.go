@@ -99,6 +99,9 @@ func describeTypo(path string) string {
 				"\nFor a file of that name, first create it as an empty file."
 		}
 	}
+	if !exists(filepath.Dir(path)) && HideWhole(path, path) != path {
+		return quote(path) + " looks like a mistyped URL; " + forms // the error of a missing folder would show it
+	}
 	return ""
 }
 

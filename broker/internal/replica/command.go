@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"log"
 	"log/slog"
 	"os"
 	"os/signal"
@@ -22,6 +23,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/cluster"
 	"github.com/eventbroker/eventbroker/broker/cluster/natscluster"
 	"github.com/eventbroker/eventbroker/broker/event/service"
+	"github.com/eventbroker/eventbroker/broker/internal/address"
 	"github.com/eventbroker/eventbroker/broker/internal/cmdline"
 	"github.com/eventbroker/eventbroker/broker/internal/version"
 )
@@ -72,11 +74,18 @@ func usagef(format string, args ...any) error { return usageError{fmt.Errorf(for
 func Main(program string, arguments []string) int {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	context.AfterFunc(ctx, func() { time.AfterFunc(service.SignalRepeat, stop) }) // a later signal kills
-	err := Run(ctx, program, arguments, os.Stdout)
+	return execute(ctx, program, arguments, os.Stdout, os.Stderr)
+}
+
+// execute is [Main] without the signals. It sends the log and the error to messages, without secrets.
+func execute(ctx context.Context, program string, arguments []string, out, messages io.Writer) int {
+	messages = address.HidingWriter{Writer: messages, Texts: append([]string{os.Getenv("NATS_URL")}, arguments...)}
+	log.SetOutput(messages) // the default of slog writes there
+	err := Run(ctx, program, arguments, out)
 	if errors.As(err, new(usageError)) {
-		fmt.Fprintf(os.Stderr, "%s: %v; see %[1]s --help\n", program, err)
+		fmt.Fprintf(messages, "%s: %v; see %[1]s --help\n", program, err)
 	} else if err != nil {
-		fmt.Fprintf(os.Stderr, "%s: %v\n", program, err)
+		fmt.Fprintf(messages, "%s: %v\n", program, err)
 	}
 	return exitStatus(err)
 }
