@@ -3,6 +3,8 @@ package main
 import (
 	"slices"
 	"strings"
+
+	"github.com/eventbroker/eventbroker/broker/internal/address"
 )
 
 // commandLine returns a command for the same broker that a user can paste into a shell. A password
@@ -20,7 +22,7 @@ func (a *app) commandLine(command string, h home, names []string, flags ...strin
 		words = slices.Concat(flags, []string{"--"}, args)
 	}
 	for i, word := range words {
-		words[i] = shellWord(word)
+		words[i] = shellWord(address.HideWhole(word, word))
 	}
 	return "eventbroker " + command + " " + strings.Join(words, " ")
 }

@@ -17,6 +17,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/admin/transfer"
+	"github.com/eventbroker/eventbroker/broker/internal/address"
 	"github.com/eventbroker/eventbroker/broker/internal/osfile"
 )
 
@@ -35,6 +36,9 @@ func isStandardOutput(argument string) bool {
 func fileOf(stream any) *os.File {
 	if checked, ok := stream.(*checkedWriter); ok {
 		stream = checked.Writer
+	}
+	if hiding, ok := stream.(address.HidingWriter); ok {
+		stream = hiding.Writer
 	}
 	f, _ := stream.(*os.File)
 	return f

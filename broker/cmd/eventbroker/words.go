@@ -8,7 +8,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/eventbroker/eventbroker/broker/internal/address"
 	"github.com/eventbroker/eventbroker/broker/internal/cmdline"
 )
 
@@ -64,7 +63,7 @@ func checkStrayWords(cmd *cobra.Command, words []string) error {
 		followsTime := use.Flag.Name == "start" && !isNamed && name == "GROUP"
 		if followsTime || interruptsList(cmd, use) {
 			return usagef("%.40q would be a separate %s; if it belongs to --%s, put the whole value in quotes; "+
-				"otherwise put it before the flag", address.WithoutPasswords(use.Next[0], words), name, use.Flag.Name)
+				"otherwise put it before the flag", use.Next[0], name, use.Flag.Name)
 		}
 	}
 	return nil
