@@ -24,7 +24,7 @@ function(eventbroker_add_target library link_dir)
   elseif(WIN32)
     set_property(TARGET ${target} PROPERTY IMPORTED_IMPLIB "${link_dir}/eventbroker.lib")
   else()
-    # CUDA's nvcc refuses the bare flag.
+    # CUDA's nvcc does not know this flag.
     set_target_properties(${target} PROPERTIES INTERFACE_COMPILE_OPTIONS "$<$<COMPILE_LANGUAGE:C,CXX>:-pthread>"
                                                INTERFACE_LINK_OPTIONS "$<HOST_LINK:-pthread>")
   endif()
