@@ -1,11 +1,11 @@
 package address
 
 import (
+	"fmt"
 	"io"
 	"iter"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 )
 
@@ -14,7 +14,7 @@ import (
 func Hide(message string, texts ...string) string {
 	message = HideWhole(message, texts...)
 	for text, shown := range addressesIn(texts) {
-		message = hidePieces(hidePieces(message, text, shown), escape(text), shown)
+		message = hidePieces(message, text, shown)
 	}
 	return message
 }
@@ -22,12 +22,13 @@ func Hide(message string, texts ...string) string {
 // HideWhole is [Hide] for a result, which may have the text of records. It replaces only whole addresses.
 func HideWhole(result string, texts ...string) string {
 	for text, shown := range addressesIn(texts) {
-		result = strings.NewReplacer(text, shown, escape(text), escape(shown)).Replace(result)
+		result = strings.ReplaceAll(result, text, shown)
 	}
 	return result
 }
 
-// addressesIn returns each address that has a secret, with its form for messages.
+// addressesIn returns each address that has a secret, with its form for messages. It returns them as they are, and
+// with the escapes of %q and %+q.
 func addressesIn(texts []string) iter.Seq2[string, string] {
 	return func(yield func(string, string) bool) {
 		for _, text := range texts {
@@ -35,7 +36,12 @@ func addressesIn(texts []string) iter.Seq2[string, string] {
 			if !isAddress(text) || exists(text) {
 				continue
 			}
-			if shown := withoutSecrets(text); shown != text && !yield(text, shown) {
+			shown := withoutSecrets(text)
+			if shown == text {
+				continue
+			}
+			if !yield(text, shown) || !yield(escape("%q", text), escape("%q", shown)) ||
+				!yield(escape("%+q", text), escape("%+q", shown)) {
 				return
 			}
 		}
@@ -44,8 +50,8 @@ func addressesIn(texts []string) iter.Seq2[string, string] {
 
 var flagName = regexp.MustCompile(`^-+[\w-]+=`)
 
-func escape(text string) string {
-	quoted := strconv.Quote(text)
+func escape(verb, text string) string {
+	quoted := fmt.Sprintf(verb, text)
 	return quoted[1 : len(quoted)-1]
 }
 

@@ -30,6 +30,7 @@ func TestHide_FindsAChangedAddress(t *testing.T) {
 	} {
 		assert.Equal(t, want, Hide(message, text))
 	}
+	assert.Equal(t, `"nats://***@a"`, Hide(`"nats://caf\u00e9s@a"`, "nats://cafés@a"))
 	assert.Equal(t, "nats:///shop", Hide("nats:///shop", "nats://shop:pw@a"))
 }
 

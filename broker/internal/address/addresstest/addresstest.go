@@ -6,8 +6,9 @@ import (
 	"strings"
 )
 
-// Secret matches each part of the logins and tokens of [Forms], also if it is cut.
-var Secret = regexp.MustCompile(`(?i)zq`)
+// Secret matches each part of the logins and tokens of [Forms], also if it is cut. It matches no random
+// token of the live page, which has only capital letters and digits.
+var Secret = regexp.MustCompile(`zq|ZQUSER|ZQWORD`)
 
 // Forms returns right and mistyped addresses of a server, which is IP:PORT. Each ends with the name, if that is not
 // empty. No form needs the lookup of a host.
