@@ -48,7 +48,8 @@ func Forms(server, name string) []string {
 		"./nats://zqUser:zqWord@HOST/NAME", "./zqUser:zqWord@HOST/NAME", "/missing/nats:/zqToken@HOST/NAME",
 		"./nats://zqUser:zqWordHOST/NAME", "@nats://zqToken@HOST/NAME", "-nats://zqToken@HOST/NAME",
 	}
-	for _, mark := range []string{"@", "/", "//", ":", ",", "%", "%2F", " ", "\t", "=", "?", "#", "'", `"`, `\`, "$", "é"} {
+	marks := []string{"@", "/", "//", ":", ",", "%", "%2F", " ", "\t", "=", "?", "#", "'", `"`, `\`, "$", "é"}
+	for _, mark := range marks {
 		forms = append(forms, "nats://zqUser:zqA"+mark+"zqB"+mark+"zqC@HOST/NAME")
 	}
 	for i, form := range forms {
