@@ -8,7 +8,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/eventbroker/eventbroker/broker/internal/address"
 	"github.com/eventbroker/eventbroker/broker/internal/cmdline"
 )
 
@@ -74,7 +73,7 @@ func checkWords(cmd *cobra.Command, words []string) error {
 		mustExist := (index == 0 || name == "TOPIC" || name == "GROUP") && cmd.Name() != "create"
 		if index >= 0 && !mustExist {
 			return usagef("%.40q would be a separate %s; if you mean that, put it before the flag\n%w",
-				address.WithoutPasswords(use.Next[0], words), name, quoteAdvice(use, words))
+				use.Next[0], name, quoteAdvice(use))
 		}
 	}
 	return nil
@@ -86,14 +85,14 @@ func adviseQuotes(cmd *cobra.Command, words []string) (advice error) {
 	required, _, _ := strings.Cut(cmd.Use, "[")
 	for _, use := range cmdline.FlagsBeforeArguments(cmd.Flags(), words) {
 		if cmd.HasParent() && use.Before >= len(strings.Fields(required)) {
-			advice = errors.Join(advice, quoteAdvice(use, words))
+			advice = errors.Join(advice, quoteAdvice(use))
 		}
 	}
 	return advice
 }
 
-func quoteAdvice(use cmdline.FlagUse, words []string) error {
-	whole := address.WithoutPasswords(use.Value+" "+strings.Join(use.Next, " "), words)
+func quoteAdvice(use cmdline.FlagUse) error {
+	whole := use.Value + " " + strings.Join(use.Next, " ")
 	//nolint:revive,staticcheck // a sentence for the user
 	return fmt.Errorf("If the value of --%s has spaces, put the whole value in quotes: --%[1]s %s", use.Flag.Name,
 		shellWord(whole))
