@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/eventbroker/eventbroker/broker/internal/address"
 	"github.com/eventbroker/eventbroker/broker/internal/cmdline"
 )
 
@@ -92,7 +93,8 @@ func adviseQuotes(cmd *cobra.Command, words []string) (advice error) {
 }
 
 func quoteAdvice(use cmdline.FlagUse) error {
-	whole := use.Value + " " + strings.Join(use.Next, " ")
+	parts := append([]string{use.Value}, use.Next...)
+	whole := address.HideWhole(strings.Join(parts, " "), parts...) // before the quotes change its characters
 	//nolint:revive,staticcheck // a sentence for the user
 	return fmt.Errorf("If the value of --%s has spaces, put the whole value in quotes: --%[1]s %s", use.Flag.Name,
 		shellWord(whole))

@@ -55,10 +55,10 @@ func TestWrongArguments(t *testing.T) {
 		"--name a --status --ca missing":            "--ca: ",
 		"--name a --certificate no --key a":         "--certificate: nats: error loading",
 	} {
-		err := Run(t.Context(), program, strings.Fields(arguments), io.Discard)
-		require.ErrorContains(t, err, want)
-		assert.NotContains(t, err.Error(), "secret")
-		assert.Equal(t, 2, exitStatus(err))
+		var message strings.Builder
+		assert.Equal(t, 2, execute(t.Context(), program, strings.Fields(arguments), io.Discard, &message))
+		assert.Contains(t, message.String(), want)
+		assert.NotContains(t, message.String(), "secret")
 	}
 }
 
