@@ -1,99 +1,14 @@
-"""Tests the page in Chromium: ci/prove 'Command: page*'."""
+"""Tests the overview, the lists and the repairs of the page."""
 
 # ruff: noqa: D103
 import os
 import re
-import shutil
-import subprocess
-from pathlib import Path
-from typing import TYPE_CHECKING
 
 import pytest
-from playwright.sync_api import Browser, Page, Route, expect, sync_playwright
+from conftest import DELAYED, LEDGER, ROOT, SCREENSHOTS, Shop, click, only_in
+from playwright.sync_api import Page, Route, expect
 
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-ROOT = Path(__file__).parents[4]
-SCREENSHOTS = ROOT / "build/screenshots"
 PICTURES = ROOT / "broker/docs/pictures" if os.environ.get("UPDATE_PICTURES") else SCREENSHOTS
-TIMEOUT = 60_000  # milliseconds, for a busy machine
-OFFLINE = [
-    "--disable-background-networking",
-    "--disable-component-update",
-    "--disable-quic",
-    "--disable-sync",
-    "--no-first-run",
-]
-LEDGER = "&topic=payments&group=ledger"
-DELAYED = "&topic=reminders&tab=delayed"
-
-expect.set_options(timeout=TIMEOUT)
-
-
-class Shop:
-    """A process of testdata/shop.go."""
-
-    def __init__(self, program: Path, *flags: str) -> None:
-        """Starts the process, and waits until it serves."""
-        pipe = subprocess.PIPE
-        self.process = subprocess.Popen([program, *flags], stdin=pipe, stdout=pipe, text=True)
-        self.link = self.process.stdout.readline().strip()
-        self.address, self.token = self.link.split("#token=")
-
-    def do(self, *commands: str) -> Shop:
-        """Returns when the commands are done."""
-        for command in commands:
-            print(command, file=self.process.stdin, flush=True)
-            assert self.process.stdout.readline().strip() == command
-        return self
-
-    def stop(self) -> None:
-        """Ends the process, if it still runs."""
-        if self.process.returncode is None:
-            self.process.communicate()
-
-
-@pytest.fixture(scope="session")
-def program(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    path = tmp_path_factory.mktemp("shop") / "shop"
-    source = Path(__file__).parent / "testdata/shop.go"
-    subprocess.run(["go", "build", "-o", path, source], cwd=ROOT, check=True)
-    return path
-
-
-@pytest.fixture
-def shop(program: Path, request: pytest.FixtureRequest) -> Iterator[Shop]:
-    shop = Shop(program, *getattr(request, "param", []))
-    yield shop
-    shop.stop()
-
-
-@pytest.fixture(scope="session")
-def browser() -> Iterator[Browser]:
-    with sync_playwright() as playwright:
-        flags = [*OFFLINE, "--disable-lcd-text"]  # grey edges make smaller pictures
-        yield playwright.chromium.launch(executable_path=shutil.which("chromium"), args=flags)
-
-
-@pytest.fixture
-def page(browser: Browser, shop: Shop) -> Iterator[Page]:
-    """A tab. The test fails on an error, another address, or the token in an address."""
-    with browser.new_context(viewport={"width": 1200, "height": 900}) as context:
-        context.set_default_timeout(TIMEOUT)
-        page, problems, addresses = context.new_page(), [], []
-        page.on("pageerror", lambda error: problems.append(error.stack))
-        page.on("console", lambda m: m.type == "error" and problems.append(m.text))
-        page.on("request", lambda r: addresses.extend([r.url, r.headers.get("referer")]))
-        yield page
-    assert [text for text in problems if not text.startswith("Failed to load resource")] == []
-    for address in filter(None, addresses):
-        assert address.startswith(shop.address)
-        assert shop.token not in address
-
-
-def click(page: Page, name: str, role: str = "button") -> None:
-    page.get_by_role(role, name=name, exact=True).click()
 
 
 def test_problems_name_their_causes(page: Page, shop: Shop) -> None:
@@ -111,7 +26,7 @@ def test_problems_name_their_causes(page: Page, shop: Shop) -> None:
     expect(cards.nth(0)).to_contain_text(re.compile("web-2-4312-9f3a.*12 min ago.*yacht"))
     expect(cards.nth(1)).to_contain_text(re.compile("mail-1-208-77be.*smtp: 550 no such domain"))
     expect(cards.nth(2)).to_contain_text(re.compile("orders / archive.*14 min ago"))
-    expect(page).to_have_title("(4) orders.db")
+    expect(page).to_have_title(f"(4) {shop.broker}")
     click(page, "orders / billing", "link")
     expect(page.locator(".status")).to_have_text(["web-2-4312-9f3a · for 12 min"])
     click(page, "Members 1", "link")
@@ -341,6 +256,7 @@ def test_refresh_keeps_focus_selection_and_scroll(page: Page, shop: Shop) -> Non
     expect(row.locator("pre")).to_be_visible()
 
 
+@only_in("memory")
 def test_focus_survives_a_new_order(page: Page, shop: Shop) -> None:
     def reverse(route: Route) -> None:
         overview = route.fetch().json()
@@ -357,6 +273,7 @@ def test_focus_survives_a_new_order(page: Page, shop: Shop) -> None:
     page.unroute_all(behavior="wait")
 
 
+@only_in("memory")
 def test_freeze_stops_the_requests(page: Page, shop: Shop) -> None:
     page.clock.install()
     page.goto(shop.link)
@@ -381,7 +298,7 @@ def test_users_text_stays_text(page: Page, shop: Shop) -> None:
     expect(page.locator("img")).to_have_count(0)
 
 
-@pytest.mark.parametrize("shop", [["-read-only"]], indirect=True)
+@pytest.mark.parametrize("flags", [["--read-only"]])
 def test_read_only_has_no_buttons(page: Page, shop: Shop) -> None:
     page.goto(shop.do("trouble").link + LEDGER)
     expect(page.locator(".records li")).to_have_count(25)
@@ -399,6 +316,7 @@ def test_read_only_has_no_buttons(page: Page, shop: Shop) -> None:
     expect(page.get_by_role("button")).to_have_text(["Freeze page"])
 
 
+@only_in("memory")
 def test_says_what_does_not_answer(page: Page, shop: Shop) -> None:
     alert = page.get_by_role("alert")
     page.goto(shop.do("trouble").address)
@@ -437,6 +355,7 @@ def test_hundreds_of_groups(page: Page, shop: Shop) -> None:
     expect(groups).to_have_text(["group-599"])
 
 
+@only_in("memory")
 def test_a_million_records_and_100000_dead_letters(page: Page, shop: Shop) -> None:
     page.goto(shop.do("huge").link + "&topic=big&group=slow&tab=letters")
     expect(page.locator(".records li")).to_have_count(25)
@@ -447,6 +366,7 @@ def test_a_million_records_and_100000_dead_letters(page: Page, shop: Shop) -> No
     expect(page.locator(".place").first).to_have_text("0:100000")
 
 
+@only_in("memory")
 def test_picture_of_the_readme(page: Page, shop: Shop) -> None:
     width = 960  # just enough for two cards in a row
     page.set_viewport_size({"width": width, "height": 900})
@@ -458,6 +378,7 @@ def test_picture_of_the_readme(page: Page, shop: Shop) -> None:
     page.screenshot(path=PICTURES / "stuck.png", clip=top)
 
 
+@only_in("memory")
 def test_screens(page: Page, shop: Shop) -> None:
     def shoot(name: str) -> None:
         for device, width, scheme, paper in [

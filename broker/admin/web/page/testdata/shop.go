@@ -1,5 +1,8 @@
-// Shop serves the page of a broker in memory, for test_page.py. It prints the link, and then
-// carries out and echoes the commands on standard input, until that ends.
+// Shop fills a broker for the tests of the page. It prints a line when the broker is open, and then carries out and
+// echoes the commands on standard input, until that ends. For a broker in memory, it serves the page, and the line is
+// the link.
+//
+//	shop [--read-only] BROKER
 package main
 
 import (
@@ -16,12 +19,13 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/admin/web"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/eventbroker"
 )
 
 // hostile would run a script, hide text or turn it around, if it were not shown as text.
 const hostile = "<img src=x onerror=alert(1)></script>\x1b[2J\u202etxet"
 
-var b = must(event.New(1_000_000, event.Options{KafkaLimits: true, Binary: true, MaxPayload: 1 << 20}))
+var b *event.Broker
 
 var commands = map[string]func(){
 	"stuck":   stuck,
@@ -63,11 +67,16 @@ var commands = map[string]func(){
 func main() {
 	readOnly := flag.Bool("read-only", false, "")
 	flag.Parse()
-	page := must(web.NewHandler(b, web.Options{Title: "orders.db", ReadOnly: *readOnly}))
-	listener := must(net.Listen("tcp", "127.0.0.1:0"))
-	http.Handle("/ops/broker", page)
-	go func() { panic(http.Serve(listener, nil)) }()
-	fmt.Println(page.Link("http://" + listener.Addr().String() + "/ops/broker"))
+	b = must(eventbroker.At(context.Background(), flag.Arg(0), eventbroker.Options{Binary: new(true)}))
+	if flag.Arg(0) == "memory:" {
+		page := must(web.NewHandler(b, web.Options{Title: "orders.db", ReadOnly: *readOnly}))
+		listener := must(net.Listen("tcp", "127.0.0.1:0"))
+		http.Handle("/ops/broker", page)
+		go func() { panic(http.Serve(listener, nil)) }()
+		fmt.Println(page.Link("http://" + listener.Addr().String() + "/ops/broker"))
+	} else {
+		fmt.Println("open")
+	}
 	lines := bufio.NewScanner(os.Stdin)
 	for lines.Scan() {
 		commands[lines.Text()]()
