@@ -130,7 +130,7 @@ python_lint() {
 python_types() {
     local files file folder mypy=("$build/venv/bin/mypy" --cache-dir "$build/mypy" --scripts-are-modules)
     local -A others
-    mapfile -t files < <(python_files | grep -vE '^bindings/python/|(^|/)(testdata/|test_[^/]*$)')
+    mapfile -t files < <(python_files | grep -vE '^bindings/python/|(^|/)(testdata/|test_[^/]*$|conftest[.]py$)')
     for file in "${files[@]/#/$root/}"; do others[${file%/*}]+=$file$'\n'; done
     mapfile -t files < <(python_files | sed -n 's|^bindings/python/||p')
     cd bindings/python || return
