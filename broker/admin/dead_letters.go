@@ -1,6 +1,7 @@
 package admin
 
 import (
+	"cmp"
 	"context"
 	"iter"
 	"slices"
@@ -57,6 +58,32 @@ func Numbers(ctx context.Context, b *event.Broker, topic, group, reason string) 
 		numbers = append(numbers, deadLetter.Record.Delivery)
 	}
 	return numbers, nil
+}
+
+// A ReasonCount is the number of dead letters with one reason.
+type ReasonCount struct {
+	Count  int    `json:"count"`
+	Reason string `json:"reason"`
+}
+
+// CountReasons counts dead letters, such as the [Letters], by their reason. The most frequent reason comes first. The
+// list is nil only after an error.
+func CountReasons(letters iter.Seq2[event.Failure, error]) ([]ReasonCount, error) {
+	counts := map[string]int{} // reason -> dead letters
+	for deadLetter, err := range letters {
+		if err != nil {
+			return nil, err
+		}
+		counts[deadLetter.Reason]++
+	}
+	reasons := make([]ReasonCount, 0, len(counts))
+	for reason, count := range counts {
+		reasons = append(reasons, ReasonCount{count, reason})
+	}
+	slices.SortFunc(reasons, func(a, b ReasonCount) int {
+		return cmp.Or(b.Count-a.Count, strings.Compare(a.Reason, b.Reason))
+	})
+	return reasons, nil
 }
 
 // Redeliver is [event.Broker.Redeliver] in short calls, between which workers go on. If a call fails or ctx ends,

@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"maps"
-	"slices"
 	"strconv"
 
 	"github.com/spf13/cobra"
@@ -77,22 +75,15 @@ func (a *app) listDeadLetters(ctx context.Context, t *target, list *listing, rea
 }
 
 func (a *app) countDeadLetters(ctx context.Context, t *target, list *listing, reason string, after int64) error {
-	counts := map[string]int{} // reason -> dead letters
-	for deadLetter, err := range admin.Letters(ctx, t.Broker, t.topic, t.group, reason, after) {
-		if err != nil {
-			return err
-		}
-		counts[deadLetter.Reason]++
-	}
-	byFrequency := func(x, y string) int { return cmp.Or(counts[y]-counts[x], cmp.Compare(x, y)) }
-	for _, reason := range slices.SortedFunc(maps.Keys(counts), byFrequency) {
+	reasons, err := admin.CountReasons(admin.Letters(ctx, t.Broker, t.topic, t.group, reason, after))
+	for _, counted := range reasons {
 		if list.limit > 0 && list.printed == list.limit {
-			fmt.Fprintf(a.err, "To see all %s, add --limit 0.\n", figure.Count(len(counts), "reason"))
+			fmt.Fprintf(a.err, "To see all %s, add --limit 0.\n", figure.Count(len(reasons), "reason"))
 			break
 		}
 		list.printed++
-		a.report(map[string]any{"count": counts[reason], "reason": reason}, "%9s  %s", figure.Number(counts[reason]),
-			cmp.Or(admin.Printable(reason), "(no reason)"))
+		a.report(counted, "%9s  %s", figure.Number(counted.Count),
+			cmp.Or(admin.Printable(counted.Reason), "(no reason)"))
 	}
-	return nil
+	return err
 }
