@@ -76,7 +76,7 @@ function findTab(topic, route) {
     if (!route.id) return emptyState("Type an id", "The topic finds a record while it remembers the id, and a dead letter as long as that exists.");
     if (list instanceof RequestError) return emptyState("The record cannot be shown", visible(list.message));
     // While the reader types, the answer may belong to an earlier text.
-    return list && "id" in list && list.id === route.id ? foundRecord(topic.name, list) : emptyState("Loading…");
+    return list && "id" in list && list.id.trim() === route.id.trim() ? foundRecord(topic.name, list) : emptyState("Loading…");
   };
   return [html("div", { class: "tools" }, searchField(route, "id", "The whole id of a record")), result()];
 }
