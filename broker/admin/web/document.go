@@ -14,8 +14,8 @@ var files embed.FS
 var (
 	style = read("page.css")
 	// The scripts share one scope. Only the last one starts anything.
-	script = read("elements.js", "format.js", "client.js", "chart.js", "records.js", "overview.js", "group.js",
-		"repair.js", "pause.js", "find.js", "page.js")
+	script = read("elements.js", "clicks.js", "format.js", "client.js", "chart.js", "records.js", "reasons.js",
+		"overview.js", "group.js", "repair.js", "pause.js", "find.js", "page.js")
 
 	// document has the style and the script inside, so that it works at any path. It has no data.
 	document = []byte(strings.NewReplacer("/*style*/", style, "/*script*/", script).Replace(read("page.html")))

@@ -34,7 +34,7 @@ const (
 	maxQuery   = 4096 // bytes; no request has a body
 	maxCalls   = 8    // requests that use the broker at the same time
 	readTime   = 5 * time.Second
-	changeTime = 30 * time.Second
+	changeTime = 30 * time.Second // also for a count
 	writeTime  = 30 * time.Second // for the client to take the answer
 )
 
@@ -99,28 +99,31 @@ func (h *Handler) Link(address string) string {
 // An endpoint answers one kind of request for data.
 type endpoint struct {
 	changes bool
+	limit   time.Duration
 	answer  func(*Handler, context.Context, url.Values) (any, error)
 }
 
 // endpoints maps the parameter "api" to its endpoint. Because the query selects it, the path is free.
 var endpoints = map[string]endpoint{
-	"overview":  {false, (*Handler).overview},
-	"pending":   {false, bounded((*Handler).pending)},
-	"waiting":   {false, bounded((*Handler).waiting)},
-	"delayed":   {false, bounded((*Handler).delayed)},
-	"letters":   {false, bounded((*Handler).deadLetters)},
-	"find":      {false, bounded((*Handler).find)},
-	"search":    {false, bounded((*Handler).search)},
-	"count":     {true, bounded((*Handler).count)},
-	"redeliver": {true, bounded((*Handler).redeliver)},
-	"discard":   {true, bounded((*Handler).discard)},
-	"cancel":    {true, bounded((*Handler).cancel)},
-	"pause":     {true, bounded((*Handler).pause)},
-	"resume":    {true, bounded((*Handler).resume)},
-	"retry":     {true, bounded((*Handler).retry)},
-	"reject":    {true, bounded((*Handler).reject)},
-	"forget":    {true, bounded((*Handler).forget)},
-	"end-delay": {true, bounded((*Handler).endDelay)},
+	"overview":  {false, readTime, (*Handler).overview},
+	"pending":   {false, readTime, bounded((*Handler).pending)},
+	"waiting":   {false, readTime, bounded((*Handler).waiting)},
+	"delayed":   {false, readTime, bounded((*Handler).delayed)},
+	"letters":   {false, readTime, bounded((*Handler).deadLetters)},
+	"reasons":   {false, changeTime, bounded((*Handler).reasons)},
+	"record":    {false, readTime, bounded((*Handler).record)},
+	"find":      {false, readTime, bounded((*Handler).find)},
+	"search":    {false, readTime, bounded((*Handler).search)},
+	"count":     {true, changeTime, bounded((*Handler).count)},
+	"redeliver": {true, changeTime, bounded((*Handler).redeliver)},
+	"discard":   {true, changeTime, bounded((*Handler).discard)},
+	"cancel":    {true, changeTime, bounded((*Handler).cancel)},
+	"pause":     {true, changeTime, bounded((*Handler).pause)},
+	"resume":    {true, changeTime, bounded((*Handler).resume)},
+	"retry":     {true, changeTime, bounded((*Handler).retry)},
+	"reject":    {true, changeTime, bounded((*Handler).reject)},
+	"forget":    {true, changeTime, bounded((*Handler).forget)},
+	"end-delay": {true, changeTime, bounded((*Handler).endDelay)},
 }
 
 // ServeHTTP serves the page, or the data that the page asks for.
@@ -179,10 +182,8 @@ func (h *Handler) answer(r *http.Request) (any, error) {
 	}
 	endpoint, ok := endpoints[query.Get("api")]
 	method := http.MethodGet
-	limit := readTime
 	if endpoint.changes {
 		method = http.MethodPost
-		limit = changeTime
 	}
 	switch {
 	case !ok:
@@ -193,8 +194,8 @@ func (h *Handler) answer(r *http.Request) (any, error) {
 	case endpoint.changes && h.options.ReadOnly:
 		return nil, refusal{http.StatusForbidden, "this page is read-only"}
 	}
-	late := refusal{http.StatusGatewayTimeout, fmt.Sprintf("the broker has not answered within %v", limit)}
-	ctx, cancel := context.WithTimeout(r.Context(), limit)
+	late := refusal{http.StatusGatewayTimeout, fmt.Sprintf("the broker has not answered within %v", endpoint.limit)}
+	ctx, cancel := context.WithTimeout(r.Context(), endpoint.limit)
 	defer cancel()
 	answer, err := endpoint.answer(h, ctx, query)
 	if errors.Is(err, context.DeadlineExceeded) {

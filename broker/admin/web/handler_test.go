@@ -75,10 +75,12 @@ func (s site) do(method, target string, headers ...string) *httptest.ResponseRec
 
 type answer struct {
 	admin.Overview
-	Records      []admin.Record
-	Next, Ticket string
-	Count        int
-	State        event.RecordState
+	Records         []admin.Record
+	Next, Ticket    string
+	Count, Distinct int
+	Reasons         []admin.ReasonCount
+	Payload         string
+	State           event.RecordState
 }
 
 func (s site) ask(method, query string) (a answer) {
@@ -186,6 +188,8 @@ func TestToken_IsNeededForEveryRequestForData(t *testing.T) {
 		"pending":   "GET",
 		"waiting":   "GET",
 		"letters":   "GET",
+		"reasons":   "GET",
+		"record":    "GET",
 		"delayed":   "GET",
 		"cancel":    "POST",
 		"count":     "POST",
@@ -298,6 +302,10 @@ func TestBadRequests(t *testing.T) {
 		"POST /?api=end-delay&id=" + billing:              "400 .*: id",
 		"POST /?api=end-delay&id=&all=true" + billing:     "400 .*excludes",
 		"POST /?api=cancel&id=a&keep_id=1" + billing:      "400 .*keep_id",
+		"GET /?api=reasons&topic=gone&group=g":            "400 .*gone",
+		"GET /?api=record" + billing:                      "400 .*needs a partition",
+		"GET /?api=record&delivery=x" + billing:           "400 .*delivery must",
+		"GET /?api=record&from=17" + billing:              "400 .*from must",
 		"GET /?api=find" + billing:                        "400 .*: id",
 		"POST /?api=discard" + billing:                    "400 .*a ticket or a delivery",
 		"POST /?api=discard&ticket=" + billing:            "410 .*nothing was changed",

@@ -16,7 +16,7 @@ import (
 
 const (
 	pageSize = 25   // records
-	maxText  = 4096 // bytes that are shown of a payload, a key or a header
+	maxText  = 4096 // bytes that a list shows of a payload, a key or a header
 )
 
 // A list is one page of records. The parameter "from" selects the page; the first one needs none.
@@ -77,10 +77,7 @@ func (h *Handler) waiting(ctx context.Context, query url.Values) (any, error) {
 	}
 	page := newList()
 	for int(partition) < topic.Partitions && ctx.Err() == nil {
-		groups := []string{query.Get("group")}
-		if groups[0] == "" {
-			groups = queuedSources(&topic, int(partition), offset)
-		}
+		groups := sources(&topic, query.Get("group"), int(partition), offset)
 		records, err := h.peek(query.Get("topic"), groups, int(partition), offset, pageSize+1-len(page.Records))
 		if err != nil {
 			return nil, err
@@ -101,9 +98,12 @@ func (h *Handler) waiting(ctx context.Context, query url.Values) (any, error) {
 	return page, ctx.Err()
 }
 
-// queuedSources returns the groups whose records make up the list of a topic from this offset on. The empty name stands
-// for the history and the retained records.
-func queuedSources(topic *event.TopicStatus, partition int, offset int64) []string {
+// sources returns the groups whose records make up the list of a group, or without a group of the topic, from this
+// offset on. The empty name stands for the history and the retained records.
+func sources(topic *event.TopicStatus, group string, partition int, offset int64) []string {
+	if group != "" {
+		return []string{group}
+	}
 	var behind, byKey []string
 	for _, g := range topic.Groups {
 		if g.Lag > g.Redeliveries {
@@ -165,30 +165,13 @@ func (h *Handler) delayed(ctx context.Context, query url.Values) (any, error) {
 	return page, nil
 }
 
-// find says what has become of the record with the parameter "id".
+// find says what has become of the record with the parameter "id". White space around an id is usually an accident of
+// pasting, so it counts only if a record has just that id.
 func (h *Handler) find(_ context.Context, query url.Values) (any, error) {
-	return admin.Find(h.broker, query.Get("topic"), query.Get("id"))
-}
-
-// deadLetters lists the dead letters whose reason contains the parameter "reason".
-// "from" is the delivery number after which the page begins.
-func (h *Handler) deadLetters(ctx context.Context, query url.Values) (any, error) {
-	after, err := number("from", query.Get("from"), math.MaxInt64)
-	if err != nil {
-		return nil, err
+	id := query.Get("id")
+	found, err := admin.Find(h.broker, query.Get("topic"), id)
+	if trimmed := cmp.Or(strings.TrimSpace(id), id); found.Partition == nil && trimmed != id {
+		return admin.Find(h.broker, query.Get("topic"), trimmed)
 	}
-	page := newList()
-	found := admin.Letters(ctx, h.broker, query.Get("topic"), query.Get("group"), query.Get("reason"), after)
-	for deadLetter, err := range found {
-		if err != nil {
-			return nil, err
-		}
-		if len(page.Records) == pageSize {
-			page.Next = strconv.FormatInt(after, 10)
-			break
-		}
-		page.Records = append(page.Records, admin.NewLetter(deadLetter, maxText))
-		after = deadLetter.Record.Delivery
-	}
-	return page, nil
+	return found, err
 }

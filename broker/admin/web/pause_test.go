@@ -2,6 +2,7 @@ package web_test
 
 import (
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/assert"
@@ -21,6 +22,29 @@ func TestPauseAndResume(t *testing.T) {
 		assert.Equal(t, api == "pause", s.isPaused())
 		assert.Zero(t, s.ask("POST", api+billing).Count)
 	}
+}
+
+func TestPause_KeepsTheFailingRecordInSight(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := newSite(t, 1, web.Options{})
+		s.reject(s.take(0, "dead"), "")
+		s.publish(0, "fails")
+		for _, rest := range []time.Duration{0, time.Second} {
+			taken, err := s.b.NextAt("orders", "billing", "worker", nil, 1, time.Now())
+			require.NoError(t, err)
+			settlement := taken.Records[0].Settle(event.Retry)
+			settlement.Rest = rest
+			_, err = s.b.SettleWith("orders", "billing", "worker", settlement, "", time.Now())
+			require.NoError(t, err)
+		}
+		s.ask("POST", "pause"+billing)
+		time.Sleep(time.Hour)
+		problems := s.ask("GET", "overview").Problems
+		require.Len(t, problems, 2)
+		assert.Equal(t, "A record has had 2 failed attempts.", problems[0].Text)
+		assert.Equal(t, "fails", problems[0].Record.Payload)
+		assert.Equal(t, "The group has 1 dead letter.", problems[1].Text)
+	})
 }
 
 func TestRetry(t *testing.T) {

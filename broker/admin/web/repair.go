@@ -55,19 +55,26 @@ func (t *tickets) take(id string) (ticket, error) {
 }
 
 type counted struct {
-	Count  int    `json:"count"`
-	Ticket string `json:"ticket,omitempty"`
+	Count int `json:"count"`
 }
 
-// count counts the dead letters whose reason contains the parameter "reason", and returns a ticket for them.
+// count is [Handler.reasons] with a ticket for the counted dead letters.
 func (h *Handler) count(ctx context.Context, query url.Values) (any, error) {
 	t := ticket{id: rand.Text(), topic: query.Get("topic"), group: query.Get("group")}
-	var err error
-	if t.numbers, err = admin.Numbers(ctx, h.broker, t.topic, t.group, query.Get("reason")); err != nil {
+	result, err := newTally(func(yield func(event.Failure, error) bool) {
+		for deadLetter, err := range h.letters(ctx, query, 0) {
+			t.numbers = append(t.numbers, deadLetter.Record.Delivery)
+			if !yield(deadLetter, err) {
+				return
+			}
+		}
+	})
+	if err != nil {
 		return nil, err
 	}
 	h.tickets.add(t)
-	return counted{len(t.numbers), t.id}, nil
+	result.Ticket = t.id
+	return result, nil
 }
 
 func (h *Handler) redeliver(ctx context.Context, query url.Values) (any, error) {

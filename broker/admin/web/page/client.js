@@ -87,14 +87,16 @@
 /** @typedef {Omit<BrokerRecord, "payload" | "size">} RecordOutline what a search by id knows of a record */
 /** @typedef {{time: string, title: string, read_only: boolean, topics: Topic[], problems: Problem[]}} Overview */
 /** @typedef {{records: BrokerRecord[], next: string}} List */
+/** @typedef {{count: number, distinct: number, reasons: {reason: string, count: number}[]}} Tally of dead letters */
 /** @typedef {{search: string, matches: {topic: string, record: RecordStatus}[]}} SearchResult */
 /** @typedef {Record<string, string | undefined>} Query */
 
 // The program gives up after 5 and 30 seconds, and says why. These limits are for a program that is silent.
-const TIMEOUT = { GET: 8000, POST: 35_000 };
+const TIMEOUT = { short: 8000, long: 35_000 };
 const TOKEN_KEY = `eventbroker token ${location.pathname}`;
 
 let token = "";
+let isTokenNew = false; // whether the token is from a link, and the program has not accepted it yet
 
 class RequestError extends Error {
   /**
@@ -111,16 +113,23 @@ class RequestError extends Error {
 const encode = (query) =>
   String(new URLSearchParams(Object.entries(query).flatMap(([name, value]) => (value ? [[name, value]] : []))));
 
-// takeToken moves the token from the address to the browser's storage, so that a copied link does not have it.
+// takeToken removes the token from the address, so that a copied link does not have it.
 function takeToken() {
   const { token: given, ...rest } = currentRoute();
-  if (given) history.replaceState(null, "", address(rest));
+  if (!given) return;
+  history.replaceState(null, "", address(rest));
+  [token, isTokenNew] = [given, true];
+}
+
+// shareToken stores a new token for all tabs, or takes the stored one.
+function shareToken() {
   try {
-    if (given) localStorage.setItem(TOKEN_KEY, given);
-    token = localStorage.getItem(TOKEN_KEY) ?? "";
+    if (isTokenNew) localStorage.setItem(TOKEN_KEY, token);
+    token = localStorage.getItem(TOKEN_KEY) ?? token;
   } catch {
-    token = given ?? token; // the browser forbids storage, so the token lasts until a reload
+    // The browser forbids storage, so the token lasts until a reload.
   }
+  isTokenNew = false;
 }
 
 /**
@@ -128,14 +137,15 @@ function takeToken() {
  * @type {(method: "GET" | "POST", query: Query) => Promise<any>}
  */
 async function request(method, query) {
+  const sent = token;
   let response, text;
   try {
     response = await fetch(`${location.origin}${location.pathname}?${encode(query)}`, {
       method,
-      headers: { "Eventbroker-Token": encodeURIComponent(token) },
+      headers: { "Eventbroker-Token": encodeURIComponent(sent) },
       redirect: "error",
       referrerPolicy: "same-origin", // with no-referrer, some browsers send the Origin "null"
-      signal: AbortSignal.timeout(TIMEOUT[method]),
+      signal: AbortSignal.timeout(method === "POST" || query.api === "reasons" ? TIMEOUT.long : TIMEOUT.short),
     });
     text = await response.text();
   } catch {
@@ -145,6 +155,8 @@ async function request(method, query) {
     // The answer is from the check of the host, or from a proxy.
     throw response.status === 403 ? new RequestError(403, text.slice(0, 300)) : new RequestError(0, `status ${response.status}`);
   }
+  // Only a token that works is stored. Otherwise an old link would lock the other tabs out.
+  if (isTokenNew && sent === token && response.status !== 401) shareToken();
   if (!response.ok) throw new RequestError(response.status, JSON.parse(text).error);
   return JSON.parse(text);
 }

@@ -77,6 +77,7 @@ class Shop:
             self.broker = self._start_cluster()
         self.shop = self._run(self.programs / "shop", *self.flags, self.broker)
         link = self.shop.stdout.readline().strip()
+        assert link, "the shop has failed"
         if self.home == "memory":
             self.address, self.token = link.split("#token=")
             return
@@ -96,7 +97,9 @@ class Shop:
         self.web.close()
         hosts = ["--host", PROXY_HOST] if self.home == "proxy" else []
         arguments = ["web", self.broker, "--json", "--listen", self.listen, *hosts, *self.flags]
-        web = self.web.enter_context(running(self.folder, self.programs / "eventbroker", *arguments))
+        web = self.web.enter_context(
+            running(self.folder, self.programs / "eventbroker", *arguments)
+        )
         link = urlsplit(json.loads(web.stdout.readline())["page"])
         self.listen, self.token = link.netloc, link.fragment.removeprefix("token=")
 

@@ -81,7 +81,7 @@ function patchElement(old, fresh) {
   for (const { name, value } of fresh.attributes) if (old.getAttribute(name) !== value) old.setAttribute(name, value);
   const action = actions.get(fresh);
   if (action) actions.set(old, action);
-  if (old instanceof HTMLInputElement && old !== document.activeElement) old.value = old.defaultValue;
+  if (old instanceof HTMLInputElement && old.value !== old.defaultValue) old.value = old.defaultValue;
   patchChildren(old, fresh);
 }
 

@@ -72,14 +72,17 @@ function waitingList(topic, route) {
 
 /** @type {(group: Group, route: Query) => Child} */
 function letterList(group, route) {
-  const { topic, reason } = route;
-  const empty = reason
-    ? emptyState("No dead letter has this reason", "The filter looks for the exact text anywhere in the reason.")
-    : emptyState("No dead letters", "A record arrives here when a worker rejects it, or when its last attempt fails.");
-  const tools = [searchField(route, "reason", "Filter by reason"), repairButtons({ topic, group: group.name, reason })];
+  const scope = letterScope(route);
+  const row = (/** @type {BrokerRecord} */ record) => letterRow(route, record);
+  const none = emptyState("No dead letters", "A record arrives here when a worker rejects it, or when its last attempt fails.");
+  if (group.dead_letters === 0 && !route.reason && !route.exact) return recordList(route, row, none);
+  const hint = scope.exact ? "" : "The filter looks for the text anywhere in the reason. It ignores case and extra white space.";
+  const field = searchField(scope.exact ? {} : route, "reason", "Filter by reason");
+  const all = isFiltered(scope) && html("a", { class: "all", href: address({ topic: route.topic, group: route.group, tab: "letters" }) }, "Show all reasons");
   return [
-    (group.dead_letters > 0 || reason) && html("div", { class: "tools" }, tools),
-    recordList(route, (record) => letterRow(route, record), empty),
+    html("div", { class: "tools" }, field, all, repairButtons(scope)),
+    reasonsOf(scope, Infinity),
+    recordList(route, row, isFiltered(scope) ? emptyState("No dead letter has this reason", hint) : none),
   ];
 }
 
@@ -141,10 +144,13 @@ const topicLists = (topic, route) =>
 function groupLists(topic, group, route) {
   const idle = emptyState("No record is in flight", "Records appear here while a worker has them, or while they wait for another attempt.");
   const row = (/** @type {BrokerRecord} */ record) => pendingRow({ topic: topic.name, group: group.name }, record);
+  const scope = letterScope(route);
+  const count = route.tab === "letters" ? coveredBy(scope) : group.dead_letters;
+  const matching = route.tab === "letters" && isFiltered(scope) ? `${count === undefined ? "…" : number(count)} of ` : "";
   return tabbed(route, route.tab ?? "pending", {
     pending: ["In flight", number(group.in_flight) + (group.retrying > 0 ? ` · ${number(group.retrying)} retrying` : ""), () => recordList(route, row, idle)],
     waiting: ["Lag", number(group.lag), () => waitingList(topic, route)],
-    letters: ["Dead letters", number(group.dead_letters), () => letterList(group, route)],
+    letters: ["Dead letters", matching + number(group.dead_letters), () => letterList(group, route)],
     members: ["Members", number(group.members.length), () => memberList(group, route)],
   });
 }

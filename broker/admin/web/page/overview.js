@@ -28,13 +28,18 @@ const kindOf = ({ kind }) => KINDS[kind] ?? { word: kind, tone: "warning" };
  * @param {Problem} problem
  */
 function problemFacts({ kind, topic, group, reason, record }) {
-  const status = state.overview?.topics.find(({ name }) => name === topic)?.groups.find(({ name }) => name === group);
+  const status = groupOf({ topic, group });
+  const place = record && [placeOf(record), record.key && [", key ", code(record.key)]];
+  const source = { api: kind === "dead_letters" ? "letters" : "pending", topic, group };
+  const Payload = record && [payloadOf(record), Boolean(record.cut || record.headers?.length) && wholeButton(source, record)];
+  if (kind === "dead_letters") {
+    return facts({ Reasons: reasonsOf({ topic, group }, FEW_REASONS), "The first": place, Failed: record?.failed_at && moment(record.failed_at), Payload });
+  }
   if (record) {
-    const place = [placeOf(record), record.key && [", key ", code(record.key)]];
     const known = recordFacts(record, record.reason || reason);
     const members = record.member ? [] : (status?.members ?? []); // a record in a back-off has no member
     const Members = code(members.slice(0, 3).join(", ") + (members.length > 3 ? ", …" : ""));
-    return facts({ [kind === "dead_letters" ? "The first" : "Record"]: place, Members, ...known, Key: null, Headers: null, Sent: null });
+    return facts({ Record: place, Members, ...known, Key: null, Headers: null, Sent: null, Payload });
   }
   return facts({
     Reason: reasonOf(reason),
@@ -48,7 +53,8 @@ function problemButtons(scope, { kind, record, records = 0 }) {
   if (kind === "dead_letters") return repairButtons(scope);
   if (kind === "stuck") return buttonRow(record && rejectButton(scope, record));
   if (kind !== "failing") return null;
-  return buttonRow(record && retryButton(scope, record), records > 1 && retryAllButton(scope), record && rejectButton(scope, record), pauseButton(scope));
+  const pauseOrResume = groupOf(scope)?.paused_since ? resumeButton(scope) : pauseButton(scope);
+  return buttonRow(record && retryButton(scope, record), records > 1 && retryAllButton(scope), record && rejectButton(scope, record), pauseOrResume);
 }
 
 /** @type {(problem: Problem, linked: boolean) => HTMLElement} */
@@ -57,11 +63,12 @@ function problemCard(problem, linked) {
   const { word, tone, tab } = kindOf(problem);
   const name = group ? `${topic} / ${group}` : topic;
   const listed = kind === "dead_letters" && !linked && currentRoute().tab === "letters"; // the list below has the record
+  const status = groupOf({ topic, group });
   const buttons = linked && group && problemButtons({ topic, group }, problem);
   return html(
     "article",
     { class: "card", "data-tone": tone, "data-key": `${kind} ${name}` },
-    html("h3", {}, chip(tone, word), linked && topic && html("a", { href: address({ topic, group, tab }) }, name)),
+    html("h3", {}, chip(tone, word), linked && topic && html("a", { href: address({ topic, group, tab }) }, name), status?.paused_since && chip("accent", "Paused")),
     html("p", { class: "text" }, text),
     !listed && problemFacts(problem),
     html("footer", {}, html("p", { class: "advice" }, advice), buttons),
@@ -203,7 +210,10 @@ function overviewPage({ topics, problems }, route) {
   const groups = topics.flatMap((topic) => topic.groups);
   const sum = (/** @type {"lag" | "in_flight" | "dead_letters"} */ field) => groups.reduce((total, group) => total + group[field], 0);
   const delayed = topics.reduce((total, topic) => total + topic.delayed, 0);
-  const tone = problems.length === 0 ? "good" : problems.some((problem) => kindOf(problem).tone === "bad") ? "bad" : "warning";
+  const paused = groups.filter((group) => group.paused_since).length;
+  const calm = paused > 0 ? "accent" : "good";
+  const tone = problems.length === 0 ? calm : problems.some((problem) => kindOf(problem).tone === "bad") ? "bad" : "warning";
+  const heading = [problems.length > 0 && plural(problems.length, "problem"), paused > 0 && plural(paused, "paused group")].filter(Boolean).join(", ");
   const totals = [
     plural(topics.length, "topic"),
     plural(groups.length, "group"),
@@ -213,14 +223,14 @@ function overviewPage({ topics, problems }, route) {
     plural(sum("dead_letters"), "dead letter"),
   ];
   return [
-    html("h1", { "data-tone": tone }, problems.length === 0 ? "Nothing is stuck" : plural(problems.length, "problem")),
+    html("div", { class: "heading" }, html("h1", { "data-tone": tone }, heading || "Nothing is stuck"), searchField(route, "search", "Search topics, groups and ids")),
     html("p", { class: "totals" }, totals.join(" · ")),
-    problemCards(problems, true),
-    pausedCards(topics.flatMap((topic) => topic.groups.map((group) => ({ topic, group }))), true),
+    // The results of a search come first, so the cards make way.
+    !route.search?.trim() && [problemCards(problems, true), pausedCards(topics.flatMap((topic) => topic.groups.map((group) => ({ topic, group }))), true)],
     html(
       "section",
       { class: "topics" },
-      html("div", { class: "tools" }, html("h2", {}, "Topics and groups"), searchField(route, "search", "Search topics, groups and ids")),
+      html("div", { class: "tools" }, html("h2", {}, "Topics and groups")),
       idMatches(route),
       groupTable(topics, problems, route),
     ),

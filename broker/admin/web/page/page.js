@@ -1,8 +1,9 @@
 // Keeps the page up to date. The route is in the address, for example #topic=orders&group=billing&tab=letters.
 
 const INTERVAL = 2000; // milliseconds from an answer to the next request
-const SLOW_INTERVAL = 10_000; // for a hidden tab, and for a search through dead letters or topics
+const SLOW_INTERVAL = 10_000; // for a hidden tab, and for a search through all topics
 const TYPING_PAUSE = 250;
+const REST = 10; // after a request that reads all dead letters, routine refreshes wait this many times as long as it took
 
 const state = {
   /** @type {Overview | null} the last one that has arrived */
@@ -11,7 +12,7 @@ const state = {
   error: null,
   /** @type {List | RecordStatus | SearchResult | RequestError | null} the records of the route; null while they load */
   list: null,
-  listTime: 0, // when the list has arrived
+  listDue: 0, // when a routine refresh may load the list again
   problems: FEW_PROBLEMS, // how many are shown
   frozen: false,
   turn: 0, // counts refreshes, so that a late answer is dropped
@@ -24,17 +25,23 @@ const address = (route) => `#${encode(route)}`;
 /** @type {() => Query} */
 const currentRoute = () => Object.fromEntries(new URLSearchParams(location.hash.slice(1)));
 
+/** @param {Query} scope */
+const groupOf = ({ topic, group }) => state.overview?.topics.find(({ name }) => name === topic)?.groups.find(({ name }) => name === group);
+
+/** @param {number} start */
+const restAfter = (start) => Date.now() + REST * (Date.now() - start);
+
 /**
  * listQuery returns the request for the records of the current route, or null if it shows none.
  * @returns {Query | null}
  */
 function listQuery() {
-  const { topic, group, tab, reason, pages, partition, id, search } = currentRoute();
+  const { topic, group, tab, pages, partition, id, search } = currentRoute();
   if (!topic) return search?.trim() ? { api: "search", id: search.trim() } : null;
   if (topic && !group && tab === "find") return id ? { api: "find", topic, id } : null;
   const api = group || tab === "delayed" ? tab : "waiting";
   if (!api || api === "members") return null;
-  return { api, topic, group, reason, from: pages?.split(",").at(-1) ?? partition };
+  return { api, ...letterScope(currentRoute()), from: pages?.split(",").at(-1) ?? partition };
 }
 
 /** @param {RequestError} error */
@@ -58,7 +65,10 @@ function toggleFreeze() {
   if (!state.frozen) refresh();
 }
 
-function render() {
+const render = () => watchButtons(draw);
+
+function draw() {
+  shownCounts.clear();
   const { overview, error, frozen } = state;
   const route = currentRoute();
   if (overview && route.group && route.tab !== tabOf(overview, route)) {
@@ -94,16 +104,18 @@ async function load(turn, routine) {
   if (!state.error) {
     state.overview = overview;
     remember(overview);
+    dismissTokenToast();
   }
   render();
+  if (state.error) return;
+  countReasons(routine);
   const query = listQuery();
-  if (!query || state.error) return;
-  // A search may read every dead letter, so it is repeated less often.
-  if (routine && (query.reason || query.api === "search") && state.list && Date.now() - state.listTime < SLOW_INTERVAL) return;
+  if (!query || (routine && state.list && Date.now() < state.listDue)) return;
+  const start = Date.now();
   const list = await request("GET", query).catch(asRequestError);
   if (turn !== state.turn) return;
   state.list = list;
-  state.listTime = Date.now();
+  state.listDue = query.api === "search" ? start + SLOW_INTERVAL : isFiltered(query) ? restAfter(start) : 0;
   render();
 }
 
@@ -126,7 +138,7 @@ function navigate({ oldURL }) {
   const changed = (/** @type {string} */ name) => (old.get(name) ?? "") !== (route[name] ?? "");
   const otherPage = changed("topic") || changed("group");
   // While another page of the same list loads, the old one stays, and with it the pager and its focus.
-  if (otherPage || changed("tab")) state.list = null;
+  if (otherPage || ["tab", "reason", "exact", "id"].some(changed)) state.list = null;
   if (otherPage) state.problems = FEW_PROBLEMS;
   render();
   if (otherPage) {
@@ -142,19 +154,30 @@ function navigate({ oldURL }) {
 /** @param {Event} event */
 function search({ target }) {
   if (!(target instanceof HTMLInputElement) || target.type !== "search") return;
-  history.replaceState(null, "", address({ ...currentRoute(), pages: "", [target.name]: target.value }));
+  history.replaceState(null, "", address({ ...currentRoute(), pages: "", exact: "", [target.name]: target.value }));
+  state.list = null;
   render();
-  if (!listQuery()) return;
   clearTimeout(state.timer);
   state.turn++;
   state.timer = setTimeout(refresh, TYPING_PAUSE);
 }
 
-addEventListener("click", ({ target }) => target && actions.get(target)?.());
+/** @param {StorageEvent} event */
+function adoptToken({ key, newValue }) {
+  if (key !== TOKEN_KEY || !newValue) return;
+  [token, isTokenNew] = [newValue, false];
+  refresh(true);
+}
+
+addEventListener("click", handleClick);
+addEventListener("pointermove", handlePointer);
+addEventListener("pointerdown", handlePointer);
+addEventListener("wheel", aim);
 addEventListener("input", search);
 addEventListener("hashchange", navigate);
-addEventListener("storage", takeToken); // another tab has got a new token
+addEventListener("storage", adoptToken); // another tab has got a new token
 document.addEventListener("visibilitychange", () => document.hidden || refresh(true));
+shareToken();
 takeToken();
 render();
 refresh();

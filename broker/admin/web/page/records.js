@@ -53,7 +53,36 @@ const recordFacts = (record, reason = record.reason) => ({
 });
 
 /**
- * recordRow shows a record in one line, which opens.
+ * showWhole opens a dialog with the uncut texts of a record. A refresh leaves the dialog alone.
+ * @type {(source: Query, record: BrokerRecord) => Promise<void>}
+ */
+async function showWhole({ api, topic, group }, record) {
+  const dialog = /** @type {HTMLDialogElement} */ (html("dialog", { id: "record", "aria-label": "The whole record" }));
+  const content = html("div", { class: "content" }, emptyState("Loading…"));
+  const close = html("div", { class: "buttons" }, button("Close", () => dialog.close(), { autofocus: true }));
+  dialog.append(html("div", { class: "heading" }, html("h2", {}, `A record of ${topic}`), close), content);
+  dialog.addEventListener("close", () => dialog.remove());
+  document.body.append(dialog);
+  dialog.showModal();
+  const { due, sequence = 0, delivery } = record;
+  const name = due ? { from: `${Date.parse(due)}-${sequence - 1}` } : api === "letters" ? { delivery: String(delivery) } : positionIn({}, record);
+  const whole = await request("GET", { api: "record", topic, group, ...name }).catch(asRequestError);
+  if (whole instanceof RequestError) return show(content, emptyState("The record cannot be shown", visible(whole.message)));
+  const { key, headers, payload, encoding, cut } = whole;
+  show(content, facts({ Record: placeOf(record), ...recordFacts({ ...record, key, headers, payload, encoding, cut }) }));
+}
+
+/**
+ * wholeButton returns the button that shows a record whole. The source is the request for the record's list.
+ * @type {(source: Query, record: BrokerRecord) => HTMLElement}
+ */
+function wholeButton(source, record) {
+  const whole = button("Show the whole record", () => showWhole(source, record), { "data-key": placeOf(record) });
+  return html("div", { class: "whole buttons" }, whole);
+}
+
+/**
+ * recordRow shows a record in one line, which opens. A record that is cut must be from the list of the route.
  * @param {BrokerRecord} record
  * @param {Child} status
  * @param {Child} buttons
@@ -69,7 +98,7 @@ function recordRow(record, status, buttons) {
   );
   // A record can be a dead letter twice, after a seek.
   const key = record.due ? `${record.due} ${record.sequence}` : `${placeOf(record)} ${record.failed_at ? record.delivery : ""}`;
-  const details = html("details", {}, summary, facts({ Record: placeOf(record), ...recordFacts(record) }));
+  const details = html("details", {}, summary, facts({ Record: placeOf(record), ...recordFacts(record) }), record.cut && wholeButton(listQuery() ?? {}, record));
   return html("li", { "data-key": key }, details, buttons);
 }
 
@@ -101,7 +130,7 @@ function pager(route, next) {
  */
 function recordList(route, row, empty) {
   const { list } = state;
-  if (!list || "id" in list || "matches" in list) return emptyState("Loading…");
+  if (!list || "id" in list || "matches" in list) return html("div", { class: "loading" }, emptyState("Loading…"));
   if (list instanceof RequestError) return emptyState("The list cannot be shown", visible(list.message));
   const nothing = route.pages ? emptyState("No records are left on this page") : empty;
   return [list.records.length > 0 ? html("ul", { class: "records" }, list.records.map(row)) : nothing, pager(route, list.next)];

@@ -7,8 +7,8 @@ const VERBS = {
 const RESEND = "While the topic remembers an id, a send with it is a duplicate. To send a record again, forget its id under “Find an id” on the topic’s page, or send with the option latest.";
 const TOAST_TIME = 6000; // milliseconds
 
-let repairing = false;
 let toastTimer = 0;
+let isTokenToast = false; // whether the toast says that the token is wrong
 
 /**
  * toast reports the result of a change. A failure stays until it is dismissed.
@@ -17,8 +17,13 @@ let toastTimer = 0;
 function toast(tone, text) {
   const dismiss = () => show(byId("toast"));
   clearTimeout(toastTimer);
-  if (tone === "good") toastTimer = setTimeout(dismiss, TOAST_TIME);
+  isTokenToast = false;
+  if (tone === "good" || tone === "warning") toastTimer = setTimeout(dismiss, TOAST_TIME);
   show(byId("toast"), html("div", { class: "card", "data-tone": tone }, visible(text), tone === "bad" && button("Dismiss", dismiss)));
+}
+
+function dismissTokenToast() {
+  if (isTokenToast) show(byId("toast"));
 }
 
 /**
@@ -31,10 +36,12 @@ function ask(question, details, answer, danger, refusal = "Cancel") {
     button(refusal, () => dialog.close(), { autofocus: true }),
     button(answer, () => dialog.close("yes"), { class: "primary", "data-tone": danger ? "bad" : "accent" }),
   ];
-  show(dialog); // otherwise the nodes of the last question would stay, and with them a ticked box
-  show(dialog, html("h2", { id: "question" }, question), details, html("div", { class: "buttons" }, buttons));
-  dialog.returnValue = "";
-  dialog.showModal();
+  watchButtons(() => {
+    dialog.replaceChildren(...present([html("h2", { id: "question" }, question), details, html("div", { class: "buttons" }, buttons)]));
+    dialog.returnValue = "";
+    dialog.showModal();
+  });
+  aim();
   return new Promise((resolve) => dialog.addEventListener("close", () => resolve(dialog.returnValue === "yes"), { once: true }));
 }
 
@@ -47,7 +54,8 @@ async function choose(verb, scope, record) {
   const one = record && { ...scope, delivery: String(record.delivery) };
   if (one && verb === "redeliver") return one;
   if (!one) toast("plain", "Counting…");
-  const { count, ticket } = one ? { count: 1, ticket: "" } : await request("POST", { api: "count", ...scope });
+  const tally = one ? { count: 1 } : await request("POST", { api: "count", ...scope });
+  const { count, ticket } = tally;
   if (count === 0) {
     toast("good", "No dead letter matches, so nothing was changed.");
     return null;
@@ -59,7 +67,9 @@ async function choose(verb, scope, record) {
       Group: `${scope.topic} / ${scope.group}`,
       Record: record && placeOf(record),
       Id: code(record?.id),
-      Reason: record ? reasonOf(record.reason) : scope.reason ? ["contains ", html("code", {}, visible(scope.reason))] : "any",
+      Reason: reasonOf(record?.reason),
+      Filter: !scope.exact && code(scope.reason),
+      Reasons: !one && reasonList(tally, Infinity),
     }),
     html("p", {}, effect, !one && " Dead letters that arrive from now on are not affected."),
     verb === "discard" && Boolean(hasIDs) && html("p", {}, RESEND),
@@ -73,12 +83,11 @@ async function choose(verb, scope, record) {
  * @type {(verb: string, parameters: () => Promise<Query | null>, describe: (count: number) => [tone: string, text: string]) => Promise<void>}
  */
 async function change(verb, parameters, describe) {
-  if (repairing) return;
-  repairing = true;
+  lockButtons(true);
   let chosen = null;
   try {
     chosen = await parameters();
-    if (!chosen) return;
+    if (!chosen) return lockButtons(false);
     toast("plain", "Working…");
     const { count } = await request("POST", { api: verb, ...chosen });
     toast(...describe(count));
@@ -86,11 +95,16 @@ async function change(verb, parameters, describe) {
     const { status, message } = asRequestError(error);
     const unsure = chosen && (status === 0 || status >= 500);
     toast("bad", `Could not ${verb.replace("-", " the ")}: ${message}.${unsure ? " The change may still have happened, so check the list." : ""}`);
-  } finally {
-    repairing = false;
+    isTokenToast = status === 401;
   }
-  await refresh();
-  if (document.activeElement === document.body) byId("main").focus({ preventScroll: true }); // the button is gone
+  try {
+    await refresh();
+    if (document.activeElement === document.body) byId("main").focus({ preventScroll: true }); // the button is gone
+    await new Promise((resolve) => setTimeout(resolve, REACTION)); // for the reader to see where the buttons are now
+  } finally {
+    aim();
+    lockButtons(false);
+  }
 }
 
 /** @type {(verb: keyof typeof VERBS, scope: Query, record?: RecordOutline) => Promise<void>} */
@@ -166,7 +180,11 @@ function endDelays({ name, delayed }) {
  * buttonRow returns the buttons that are present, unless the page is read-only.
  * @type {(...buttons: Leaf[]) => Child}
  */
-const buttonRow = (...buttons) => !state.overview?.read_only && buttons.some(Boolean) && html("div", { class: "buttons" }, buttons);
+function buttonRow(...buttons) {
+  // With this key, a refresh never gives a button another meaning while it has the focus or the pointer.
+  for (const node of buttons) if (node instanceof HTMLElement) node.dataset.key ??= node.ariaLabel ?? node.textContent;
+  return !state.overview?.read_only && buttons.some(Boolean) && html("div", { class: "buttons" }, buttons);
+}
 
 /** @type {(scope: Query, record: RecordOutline) => Leaf} */
 const rejectButton = (scope, record) => button("Reject…", () => reject(scope, record), { class: "discard", "aria-label": `Reject ${placeOf(record)}` });
@@ -190,9 +208,13 @@ function delayedButtons(topic, record) {
  * @type {(scope: Query, record?: RecordOutline) => Child}
  */
 function repairButtons(scope, record) {
+  const count = record ? 1 : coveredBy(scope);
+  if (!count) return null;
+  const which = record ? "" : isFiltered(scope) ? ` ${number(count)} matching…` : ` all ${number(count)}…`;
   const make = (/** @type {keyof typeof VERBS} */ verb) =>
-    button(VERBS[verb].word + (record ? "" : scope.reason ? " matching…" : " all…"), () => repair(verb, scope, record), {
+    button(VERBS[verb].word + which, () => repair(verb, scope, record), {
       class: verb,
+      "data-key": `${verb} ${record?.delivery ?? encode(scope)}`,
       "aria-label": record && `${VERBS[verb].word} ${placeOf(record)}`,
     });
   return buttonRow(make("redeliver"), make("discard"));

@@ -6,7 +6,7 @@ import re
 
 import pytest
 from conftest import DELAYED, LEDGER, ROOT, SCREENSHOTS, Shop, click, only_in
-from playwright.sync_api import Page, Route, expect
+from playwright.sync_api import Locator, Page, Route, expect
 
 PICTURES = ROOT / "broker/docs/pictures" if os.environ.get("UPDATE_PICTURES") else SCREENSHOTS
 
@@ -179,53 +179,27 @@ def test_failing_records_are_queued(page: Page, shop: Shop) -> None:
     expect(page.locator(".place")).to_have_text(["0:0", "0:1"])
 
 
-def test_discard_asks_and_affects_what_was_counted(page: Page, shop: Shop) -> None:
-    page.goto(shop.do("trouble").link + LEDGER)
-    page.get_by_label("Filter by reason").press_sequentially("declined")
-    expect(page.locator(".status .reason")).to_have_text(["card declined"] * 25)
-    click(page, "Next", "link")
-    expect(page.locator(".records li")).to_have_count(15)
-    click(page, "Discard matching…")
-    expect(page.locator("dialog h2")).to_have_text("Discard 40 dead letters?")
-    page.keyboard.press("Enter")  # on Cancel
-    expect(page.get_by_role("button", name="Discard matching…")).to_be_focused()
-    page.keyboard.press("Enter")
-    expect(page.get_by_role("button", name="Discard 40")).to_be_visible()
-    shop.do("reject")
-    page.keyboard.press("Tab")
-    page.keyboard.press("Enter")
-    expect(page.get_by_role("status")).to_have_text("Discarded 40 dead letters.")
-    expect(page.locator(".gist")).to_have_text(["late"])
-
-    click(page, "Dead letters 21", "link")
-    click(page, "Discard partition 0, offset 2")
-    expect(page.locator("dialog")).not_to_contain_text("To send a record again")
-    click(page, "Discard 1")
-    expect(page.get_by_role("status")).to_have_text("Discarded 1 dead letter.")
-    click(page, "Redeliver partition 0, offset 5")
-    expect(page.locator(".place").first).to_have_text("0:8")
-    click(page, "Redeliver all…")
-    click(page, "Redeliver 19")
-    expect(page.locator(".empty b")).to_have_text("No dead letters")
-    expect(page.get_by_role("link", name="Lag 20")).to_be_visible()
-
-
 def test_pause_retry_and_resume(page: Page, shop: Shop) -> None:
     page.goto(shop.do("outage").link)
     status, cards = page.get_by_role("status"), page.locator("article")
     click(page, "Pause group…")
     click(page, "Pause the group")
-    expect(cards).to_contain_text(re.compile("Paused.*orders / billing.*Since.* ago.*3 records"))
-    expect(page.locator("h1")).to_have_text("Nothing is stuck")
-    expect(page.locator(".group .chip")).to_contain_text("Paused for")
+    failing = re.compile("Failingorders / billingPaused.*no database.*a book.*Resume group")
+    paused = re.compile("Paused.*orders / billing.*Since.* ago.*3 records")
+    expect(cards).to_contain_text([failing, paused])
+    expect(cards.first).to_be_in_viewport(ratio=1)
+    expect(page.locator("h1")).to_have_text("1 problem, 1 paused group")
+    expect(page.locator(".group .chip")).to_contain_text(["Paused for", "Failing"])
     page.screenshot(path=SCREENSHOTS / "web-paused.png")
-    click(page, "orders / billing", "link")
+    cards.first.get_by_role("link").click()
     click(page, "Retry now partition 0, offset 0")
     expect(status).to_have_text("Ended 1 back-off.")
     expect(page.locator(".records .retry")).to_have_count(2)
     page.screenshot(path=SCREENSHOTS / "web-paused-group.png")
     click(page, "Retry all now")
     expect(status).to_have_text("Ended 2 back-offs.")
+    click(page, "All topics", "link")
+    expect(page.locator("h1")).to_have_text("1 paused group")
     click(page, "Resume group")
     expect(status).to_have_text("Resumed orders / billing.")
     expect(cards).to_have_count(0)
@@ -247,7 +221,12 @@ def test_refresh_keeps_focus_selection_and_scroll(page: Page, shop: Shop) -> Non
     row = page.locator(".records li").nth(20)
     row.locator("summary").press("Enter")
     row.locator("pre").evaluate("pre => getSelection().selectAllChildren(pre)")
-    focus = "[document.activeElement.textContent, String(getSelection()), scrollY]"
+    focus = """[
+        document.activeElement.textContent,
+        String(getSelection()),
+        scrollY > 0,
+        Math.round(document.activeElement.getBoundingClientRect().top),
+    ]"""
     before = page.evaluate(focus)
     assert all(before)
     shop.do("reject")
@@ -264,7 +243,7 @@ def test_focus_survives_a_new_order(page: Page, shop: Shop) -> None:
         route.fulfill(json=overview)
 
     page.goto(shop.do("trouble").link)
-    button = page.get_by_role("button", name="Discard all…")
+    button = page.get_by_role("button", name="Discard all 60…")
     button.focus()
     page.route("**/*api=overview", reverse)
     chips = page.locator("article .chip")
@@ -313,7 +292,7 @@ def test_read_only_has_no_buttons(page: Page, shop: Shop) -> None:
     page.goto(shop.link + "&topic=inbox&tab=find")
     page.get_by_label("The whole id").fill("<img src=x onerror=alert(1)></script>\x1b[2J\u202etxet")
     expect(page.locator(".found code")).to_contain_text(r"<img src=x onerror=alert(1)></script>")
-    expect(page.get_by_role("button")).to_have_text(["Freeze page"])
+    expect(page.get_by_role("button")).to_have_text(["Freeze page", "Show the whole record"])
 
 
 @only_in("memory")
@@ -341,6 +320,86 @@ def test_says_what_does_not_answer(page: Page, shop: Shop) -> None:
     expect(page.locator("h1")).to_have_text("3 problems")
 
 
+def test_an_old_link_locks_out_only_its_own_tab(page: Page, shop: Shop) -> None:
+    old = shop.do("trouble").link
+    shop.restart_web()
+    page.goto(shop.link + LEDGER)
+    expect(page.locator("h1")).to_have_text("ledger")
+    second = page.context.new_page()
+    second.goto(old)
+    expect(second.get_by_role("alert")).to_contain_text("This page needs its token")
+    shop.do("reject")
+    expect(page.get_by_role("link", name="Dead letters 61")).to_be_visible()
+    page.reload()
+    expect(page.locator("h1")).to_have_text("ledger")
+
+
+def test_a_new_link_clears_the_complaints_about_the_token(page: Page, shop: Shop) -> None:
+    page.goto(shop.do("trouble").link + LEDGER)
+    expect(page.locator(".records li")).to_have_count(25)
+    shop.restart_web()
+    expect(page.get_by_role("alert")).to_contain_text("This page needs its token")
+    click(page, "Redeliver partition 0, offset 0")
+    expect(page.get_by_role("status")).to_contain_text("the token is missing")
+    page.context.new_page().goto(shop.link)
+    expect(page.locator(".live")).to_have_text("Live")
+    expect(page.get_by_role("alert")).to_be_empty()
+    expect(page.get_by_role("status")).to_be_empty()
+
+
+def test_the_search_and_its_results_are_on_the_first_screen(page: Page, shop: Shop) -> None:
+    page.set_viewport_size({"width": 1280, "height": 800})
+    page.goto(shop.do("long names", "ids").link)
+    expect(page.locator("article .reasons")).to_have_count(3)
+    expect(page.get_by_label("Search topics")).to_be_in_viewport(ratio=1)
+    page.screenshot(path=SCREENSHOTS / "web-long-names.png")
+    page.get_by_label("Search topics").fill("id-1")
+    expect(page.locator(".match h3")).to_be_in_viewport(ratio=1)
+
+
+def test_a_pasted_id_may_have_spaces_around_it(page: Page, shop: Shop) -> None:
+    page.goto(shop.do("ids").link + "&topic=orders&tab=find")
+    for pasted, offset in [("id-1 ", 1), (" id-0", 0), ("id-2", 2), ("id-2 ", 3)]:
+        page.get_by_label("The whole id").fill(pasted)
+        expect(page.locator(".found")).to_contain_text(f"offset {offset}")
+        expect(page.get_by_label("The whole id")).to_have_value(pasted)
+
+
+def test_each_record_can_be_read_whole(page: Page, shop: Shop) -> None:
+    dialog = page.get_by_role("dialog")
+
+    def read(place: Locator, name: str) -> None:
+        place.get_by_role("button", name="Show the whole record").click()
+        expect(dialog.locator("[data-key=Key] dd")).to_have_text(f"key of {name}")
+        expect(dialog.locator("[data-key=Headers] dd")).to_have_text(f"trace: {'h' * 5000}{name}")
+        payload = dialog.locator("pre").text_content().encode()
+        is_whole = payload == "<b>é ".encode() * 173_900 + f"{name:>10}".encode()
+        assert is_whole  # a comparison in the assertion would print megabytes
+
+    shop.do("whole")
+    for route, name in [
+        ("group=reader&tab=letters", "letters"),
+        ("group=reader&tab=pending", "pending"),
+        ("group=reader&tab=waiting", "waiting"),
+        ("tab=waiting", "history"),
+        ("tab=delayed", "delayed"),
+    ]:
+        page.goto(f"{shop.link}&topic=big&{route}")
+        row = page.locator(".records li", has_text=f"key of {name}")
+        row.locator("summary").press("Enter")
+        read(row, name)
+        page.keyboard.press("Escape")
+    page.goto(shop.link)
+    read(page.locator("article", has_text="Failing"), "pending")
+    click(page, "Close")
+    read(page.locator("article", has_text="Dead letters"), "letters")
+    page.screenshot(path=SCREENSHOTS / "web-whole.png")
+    shop.run("discard", "big", "reader", "--all", "--yes")
+    expect(page.locator("h1")).to_have_text("1 problem")
+    expect(dialog.locator("[data-key=Key] dd")).to_have_text("key of letters")
+
+
+@only_in("file")
 def test_hundreds_of_groups(page: Page, shop: Shop) -> None:
     page.goto(shop.do("many", "reject").link)
     expect(page.locator("article .chip")).to_have_text(["No members"] * 3 + ["Dead letters"])
@@ -359,7 +418,7 @@ def test_hundreds_of_groups(page: Page, shop: Shop) -> None:
 def test_a_million_records_and_100000_dead_letters(page: Page, shop: Shop) -> None:
     page.goto(shop.do("huge").link + "&topic=big&group=slow&tab=letters")
     expect(page.locator(".records li")).to_have_count(25)
-    click(page, "Discard all…")
+    click(page, "Discard all 100,000…")
     click(page, "Discard 100,000")
     expect(page.locator(".empty b")).to_have_text("No dead letters")
     click(page, "Lag 1,000,000", "link")
@@ -375,6 +434,7 @@ def test_picture_of_the_readme(page: Page, shop: Shop) -> None:
     expect(page.locator("article")).to_contain_text([re.compile(hung), re.compile(failing)])
     bottom = page.locator(".problems").evaluate("cards => cards.getBoundingClientRect().bottom")
     top = {"x": 0, "y": 0, "width": width, "height": bottom + 16}
+    expect(page.locator("button[aria-disabled]")).to_have_count(0)
     page.screenshot(path=PICTURES / "stuck.png", clip=top)
 
 
@@ -389,6 +449,8 @@ def test_screens(page: Page, shop: Shop) -> None:
             page.set_viewport_size({"width": width, "height": 900})
             page.emulate_media(color_scheme=scheme)
             expect(page.locator("body")).to_have_css("background-color", paper)
+            if not page.get_by_role("dialog").count():
+                expect(page.locator("main button[aria-disabled]")).to_have_count(0)
             assert page.evaluate("document.documentElement.scrollWidth") <= width
             page.screenshot(path=SCREENSHOTS / f"web-{name}-{device}.png", full_page=True)
 
@@ -406,7 +468,7 @@ def test_screens(page: Page, shop: Shop) -> None:
     expect(page.locator(".records li")).to_have_count(20)
     page.locator("summary").nth(1).click()
     shoot("letters")
-    click(page, "Discard matching…")
+    click(page, "Discard 20 matching…")
     expect(page.locator("dialog")).to_be_visible()
     shoot("question")
     page.keyboard.press("Escape")

@@ -15,9 +15,11 @@ import (
 	"net"
 	"net/http"
 	"os"
+	"strings"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/admin/web"
+	_ "github.com/eventbroker/eventbroker/broker/cluster/natscluster"
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/eventbroker"
 )
@@ -56,6 +58,33 @@ var commands = map[string]func(){
 			send(topic, "x", event.SendOptions{Time: time.Now().Add(-time.Hour)})
 		}
 	},
+	"whole": whole,
+	"ids": func() {
+		group("orders", "billing", 1)
+		for _, id := range []string{"id-0", "id-1", "id-2", "id-2 "} {
+			send("orders", "a book", event.SendOptions{ID: id})
+		}
+	},
+	"reasons": func() {
+		reject("payments", "ledger", 1801, "HTTP 500", event.SendOptions{}, "x")
+		reject("payments", "ledger", 1199, "HTTP 5001 fraud", event.SendOptions{}, "x")
+	},
+	"odd reasons": func() {
+		for _, reason := range []string{"Bad  Input:\n\tline 2", "header\r\nmissing \x1b[0m", "", "other"} {
+			reject("payments", "ledger", 1, reason, event.SendOptions{}, "x")
+		}
+	},
+	"distinct": func() {
+		for i := range 100_000 {
+			reject("payments", "ledger", 1, fmt.Sprintf("order %06d is unknown", i), event.SendOptions{}, "x")
+		}
+	},
+	"long names": func() {
+		for i := range 4 {
+			name := fmt.Sprint(strings.Repeat("a-long-name-", 5), i)
+			reject(name, name, 1, strings.Repeat("a long reason ", 30), event.SendOptions{}, strings.Repeat("text ", 99))
+		}
+	},
 	"huge": func() {
 		reject("big", "slow", 100_000, "timeout", event.SendOptions{}, "x")
 		for range 1_000_000 {
@@ -67,7 +96,7 @@ var commands = map[string]func(){
 func main() {
 	readOnly := flag.Bool("read-only", false, "")
 	flag.Parse()
-	b = must(eventbroker.At(context.Background(), flag.Arg(0), eventbroker.Options{Binary: new(true)}))
+	b = must(eventbroker.At(context.Background(), flag.Arg(0), eventbroker.Options{Binary: new(true), NoSync: true}))
 	if flag.Arg(0) == "memory:" {
 		page := must(web.NewHandler(b, web.Options{Title: "orders.db", ReadOnly: *readOnly}))
 		listener := must(net.Listen("tcp", "127.0.0.1:0"))
@@ -97,7 +126,7 @@ func send(topic, payload string, o event.SendOptions) {
 
 func group(topic, name string, partitions int) {
 	must(b.Create(topic, partitions))
-	must(b.CreateGroup(topic, name))
+	must(b.CreateGroup(topic, name, event.ByPartition))
 }
 
 func join(topic, group, member string) *event.Consumer {
@@ -113,10 +142,13 @@ func settle(topic, group, member string, outcome event.Outcome, reason string, a
 }
 
 func reject(topic, name string, n int, reason string, o event.SendOptions, payload string) {
+	const member = "web-1-977-c41d"
 	group(topic, name, 1)
+	consumer := join(topic, name, member)
 	for range n {
 		send(topic, payload, o)
-		settle(topic, name, "web-1-977-c41d", event.Reject, reason, time.Now().Add(-40*time.Minute))
+		record := must(consumer.NextAt(nil, 1, ago(40))).Records[0]
+		must(b.SettleWith(topic, name, member, record.Settle(event.Reject), reason, ago(40)))
 	}
 }
 
@@ -170,7 +202,7 @@ func outage() {
 func poison() {
 	must(b.Create("orders", 1))
 	must(b.CreateGroup("orders", "billing", event.ByKey))
-	must(b.CreateGroup("orders", "mail"))
+	must(b.CreateGroup("orders", "mail", event.ByPartition))
 	must(b.JoinWith("orders", "billing", "web-1", event.Rules{Order: event.ByKey}))
 	for i, reason := range []string{"no such currency", "bank: timeout"} {
 		send("orders", "a book", event.SendOptions{ID: fmt.Sprint("order-", i), Key: fmt.Sprint("customer-", i)})
@@ -184,6 +216,27 @@ func poison() {
 		}
 	}
 	settle("orders", "mail", "mail-1", event.Ack, "", time.Now())
+}
+
+// whole puts a record of almost 1 MiB into each list. Its payload and its header end with the name of that list.
+func whole() {
+	group("big", "reader", 1)
+	must(b.Retain("big", event.Retention{Duration: time.Hour}))
+	for _, list := range []string{"history", "letters", "pending", "waiting", "delayed"} {
+		o := event.SendOptions{
+			Key:     "key of " + list,
+			Headers: []event.Header{{Name: "trace", Value: strings.Repeat("h", 5000) + list}},
+		}
+		if list == "delayed" {
+			o.Delay = time.Hour
+		}
+		send("big", strings.Repeat("<b>é ", 173_900)+fmt.Sprintf("%10s", list), o)
+	}
+	settle("big", "reader", "web-1", event.Ack, "", time.Now())
+	settle("big", "reader", "web-1", event.Reject, "too long", time.Now())
+	for range 2 {
+		settle("big", "reader", "web-1", event.Retry, "too long", time.Now())
+	}
 }
 
 // replay moves a group back to yesterday's records.
