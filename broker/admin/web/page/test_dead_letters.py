@@ -79,6 +79,21 @@ def test_the_answers_to_an_earlier_filter_are_not_shown(page: Page, shop: Shop) 
     page.unroute_all(behavior="ignoreErrors")
 
 
+@only_in("file")
+def test_a_slow_count_is_not_repeated_at_once(page: Page, shop: Shop) -> None:
+    held: list[Route] = []
+    page.route("**/*api=reasons*", lambda route: held.append(route))  # noqa: PLW0108
+    page.goto(shop.do("trouble").link)
+    for _ in range(4):
+        page.wait_for_event("response", lambda r: "api=overview" in r.url)
+    held[0].continue_()
+    expect(page.locator(".reasons li")).to_have_count(2)
+    shop.do("reject")
+    expect(page.get_by_text("Counted when the group had 60 dead letters.")).to_be_visible()
+    page.wait_for_event("response", lambda r: "api=overview" in r.url)
+    assert len(held) == 1
+
+
 def test_a_copied_reason_finds_its_row(page: Page, shop: Shop) -> None:
     page.goto(shop.do("odd reasons").link + LEDGER)
     field, places = page.get_by_label("Filter by reason"), page.locator(".place")

@@ -82,7 +82,8 @@ var commands = map[string]func(){
 	"long names": func() {
 		for i := range 4 {
 			name := fmt.Sprint(strings.Repeat("a-long-name-", 5), i)
-			reject(name, name, 1, strings.Repeat("a long reason ", 30), event.SendOptions{}, strings.Repeat("text ", 99))
+			text := strings.Repeat("a long text ", 40)
+			reject(name, name, 1, text, event.SendOptions{}, text)
 		}
 	},
 	"huge": func() {
