@@ -1,99 +1,14 @@
-"""Tests the page in Chromium: ci/prove 'Command: page*'."""
+"""Tests the overview, the lists and the repairs of the page."""
 
 # ruff: noqa: D103
 import os
 import re
-import shutil
-import subprocess
-from pathlib import Path
-from typing import TYPE_CHECKING
 
 import pytest
-from playwright.sync_api import Browser, Page, Route, expect, sync_playwright
+from conftest import DELAYED, LEDGER, ROOT, SCREENSHOTS, Shop, click, only_in
+from playwright.sync_api import Locator, Page, Route, expect
 
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-ROOT = Path(__file__).parents[4]
-SCREENSHOTS = ROOT / "build/screenshots"
 PICTURES = ROOT / "broker/docs/pictures" if os.environ.get("UPDATE_PICTURES") else SCREENSHOTS
-TIMEOUT = 60_000  # milliseconds, for a busy machine
-OFFLINE = [
-    "--disable-background-networking",
-    "--disable-component-update",
-    "--disable-quic",
-    "--disable-sync",
-    "--no-first-run",
-]
-LEDGER = "&topic=payments&group=ledger"
-DELAYED = "&topic=reminders&tab=delayed"
-
-expect.set_options(timeout=TIMEOUT)
-
-
-class Shop:
-    """A process of testdata/shop.go."""
-
-    def __init__(self, program: Path, *flags: str) -> None:
-        """Starts the process, and waits until it serves."""
-        pipe = subprocess.PIPE
-        self.process = subprocess.Popen([program, *flags], stdin=pipe, stdout=pipe, text=True)
-        self.link = self.process.stdout.readline().strip()
-        self.address, self.token = self.link.split("#token=")
-
-    def do(self, *commands: str) -> Shop:
-        """Returns when the commands are done."""
-        for command in commands:
-            print(command, file=self.process.stdin, flush=True)
-            assert self.process.stdout.readline().strip() == command
-        return self
-
-    def stop(self) -> None:
-        """Ends the process, if it still runs."""
-        if self.process.returncode is None:
-            self.process.communicate()
-
-
-@pytest.fixture(scope="session")
-def program(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    path = tmp_path_factory.mktemp("shop") / "shop"
-    source = Path(__file__).parent / "testdata/shop.go"
-    subprocess.run(["go", "build", "-o", path, source], cwd=ROOT, check=True)
-    return path
-
-
-@pytest.fixture
-def shop(program: Path, request: pytest.FixtureRequest) -> Iterator[Shop]:
-    shop = Shop(program, *getattr(request, "param", []))
-    yield shop
-    shop.stop()
-
-
-@pytest.fixture(scope="session")
-def browser() -> Iterator[Browser]:
-    with sync_playwright() as playwright:
-        flags = [*OFFLINE, "--disable-lcd-text"]  # grey edges make smaller pictures
-        yield playwright.chromium.launch(executable_path=shutil.which("chromium"), args=flags)
-
-
-@pytest.fixture
-def page(browser: Browser, shop: Shop) -> Iterator[Page]:
-    """A tab. The test fails on an error, another address, or the token in an address."""
-    with browser.new_context(viewport={"width": 1200, "height": 900}) as context:
-        context.set_default_timeout(TIMEOUT)
-        page, problems, addresses = context.new_page(), [], []
-        page.on("pageerror", lambda error: problems.append(error.stack))
-        page.on("console", lambda m: m.type == "error" and problems.append(m.text))
-        page.on("request", lambda r: addresses.extend([r.url, r.headers.get("referer")]))
-        yield page
-    assert [text for text in problems if not text.startswith("Failed to load resource")] == []
-    for address in filter(None, addresses):
-        assert address.startswith(shop.address)
-        assert shop.token not in address
-
-
-def click(page: Page, name: str, role: str = "button") -> None:
-    page.get_by_role(role, name=name, exact=True).click()
 
 
 def test_problems_name_their_causes(page: Page, shop: Shop) -> None:
@@ -111,7 +26,7 @@ def test_problems_name_their_causes(page: Page, shop: Shop) -> None:
     expect(cards.nth(0)).to_contain_text(re.compile("web-2-4312-9f3a.*12 min ago.*yacht"))
     expect(cards.nth(1)).to_contain_text(re.compile("mail-1-208-77be.*smtp: 550 no such domain"))
     expect(cards.nth(2)).to_contain_text(re.compile("orders / archive.*14 min ago"))
-    expect(page).to_have_title("(4) orders.db")
+    expect(page).to_have_title(f"(4) {shop.broker}")
     click(page, "orders / billing", "link")
     expect(page.locator(".status")).to_have_text(["web-2-4312-9f3a · for 12 min"])
     click(page, "Members 1", "link")
@@ -264,53 +179,27 @@ def test_failing_records_are_queued(page: Page, shop: Shop) -> None:
     expect(page.locator(".place")).to_have_text(["0:0", "0:1"])
 
 
-def test_discard_asks_and_affects_what_was_counted(page: Page, shop: Shop) -> None:
-    page.goto(shop.do("trouble").link + LEDGER)
-    page.get_by_label("Filter by reason").press_sequentially("declined")
-    expect(page.locator(".status .reason")).to_have_text(["card declined"] * 25)
-    click(page, "Next", "link")
-    expect(page.locator(".records li")).to_have_count(15)
-    click(page, "Discard matching…")
-    expect(page.locator("dialog h2")).to_have_text("Discard 40 dead letters?")
-    page.keyboard.press("Enter")  # on Cancel
-    expect(page.get_by_role("button", name="Discard matching…")).to_be_focused()
-    page.keyboard.press("Enter")
-    expect(page.get_by_role("button", name="Discard 40")).to_be_visible()
-    shop.do("reject")
-    page.keyboard.press("Tab")
-    page.keyboard.press("Enter")
-    expect(page.get_by_role("status")).to_have_text("Discarded 40 dead letters.")
-    expect(page.locator(".gist")).to_have_text(["late"])
-
-    click(page, "Dead letters 21", "link")
-    click(page, "Discard partition 0, offset 2")
-    expect(page.locator("dialog")).not_to_contain_text("To send a record again")
-    click(page, "Discard 1")
-    expect(page.get_by_role("status")).to_have_text("Discarded 1 dead letter.")
-    click(page, "Redeliver partition 0, offset 5")
-    expect(page.locator(".place").first).to_have_text("0:8")
-    click(page, "Redeliver all…")
-    click(page, "Redeliver 19")
-    expect(page.locator(".empty b")).to_have_text("No dead letters")
-    expect(page.get_by_role("link", name="Lag 20")).to_be_visible()
-
-
 def test_pause_retry_and_resume(page: Page, shop: Shop) -> None:
     page.goto(shop.do("outage").link)
     status, cards = page.get_by_role("status"), page.locator("article")
     click(page, "Pause group…")
     click(page, "Pause the group")
-    expect(cards).to_contain_text(re.compile("Paused.*orders / billing.*Since.* ago.*3 records"))
-    expect(page.locator("h1")).to_have_text("Nothing is stuck")
-    expect(page.locator(".group .chip")).to_contain_text("Paused for")
+    failing = re.compile("Failingorders / billingPaused.*no database.*a book.*Resume group")
+    paused = re.compile("Paused.*orders / billing.*Since.* ago.*3 records")
+    expect(cards).to_contain_text([failing, paused])
+    expect(cards.first).to_be_in_viewport(ratio=1)
+    expect(page.locator("h1")).to_have_text("1 problem, 1 paused group")
+    expect(page.locator(".group .chip")).to_contain_text(["Paused for", "Failing"])
     page.screenshot(path=SCREENSHOTS / "web-paused.png")
-    click(page, "orders / billing", "link")
+    cards.first.get_by_role("link").click()
     click(page, "Retry now partition 0, offset 0")
     expect(status).to_have_text("Ended 1 back-off.")
     expect(page.locator(".records .retry")).to_have_count(2)
     page.screenshot(path=SCREENSHOTS / "web-paused-group.png")
     click(page, "Retry all now")
     expect(status).to_have_text("Ended 2 back-offs.")
+    click(page, "All topics", "link")
+    expect(page.locator("h1")).to_have_text("1 paused group")
     click(page, "Resume group")
     expect(status).to_have_text("Resumed orders / billing.")
     expect(cards).to_have_count(0)
@@ -332,7 +221,12 @@ def test_refresh_keeps_focus_selection_and_scroll(page: Page, shop: Shop) -> Non
     row = page.locator(".records li").nth(20)
     row.locator("summary").press("Enter")
     row.locator("pre").evaluate("pre => getSelection().selectAllChildren(pre)")
-    focus = "[document.activeElement.textContent, String(getSelection()), scrollY]"
+    focus = """[
+        document.activeElement.textContent,
+        String(getSelection()),
+        scrollY > 0,
+        Math.round(document.activeElement.getBoundingClientRect().top),
+    ]"""
     before = page.evaluate(focus)
     assert all(before)
     shop.do("reject")
@@ -341,6 +235,7 @@ def test_refresh_keeps_focus_selection_and_scroll(page: Page, shop: Shop) -> Non
     expect(row.locator("pre")).to_be_visible()
 
 
+@only_in("memory")
 def test_focus_survives_a_new_order(page: Page, shop: Shop) -> None:
     def reverse(route: Route) -> None:
         overview = route.fetch().json()
@@ -348,7 +243,7 @@ def test_focus_survives_a_new_order(page: Page, shop: Shop) -> None:
         route.fulfill(json=overview)
 
     page.goto(shop.do("trouble").link)
-    button = page.get_by_role("button", name="Discard all…")
+    button = page.get_by_role("button", name="Discard all 60…")
     button.focus()
     page.route("**/*api=overview", reverse)
     chips = page.locator("article .chip")
@@ -357,6 +252,7 @@ def test_focus_survives_a_new_order(page: Page, shop: Shop) -> None:
     page.unroute_all(behavior="wait")
 
 
+@only_in("memory")
 def test_freeze_stops_the_requests(page: Page, shop: Shop) -> None:
     page.clock.install()
     page.goto(shop.link)
@@ -381,7 +277,7 @@ def test_users_text_stays_text(page: Page, shop: Shop) -> None:
     expect(page.locator("img")).to_have_count(0)
 
 
-@pytest.mark.parametrize("shop", [["-read-only"]], indirect=True)
+@pytest.mark.parametrize("flags", [["--read-only"]])
 def test_read_only_has_no_buttons(page: Page, shop: Shop) -> None:
     page.goto(shop.do("trouble").link + LEDGER)
     expect(page.locator(".records li")).to_have_count(25)
@@ -396,9 +292,10 @@ def test_read_only_has_no_buttons(page: Page, shop: Shop) -> None:
     page.goto(shop.link + "&topic=inbox&tab=find")
     page.get_by_label("The whole id").fill("<img src=x onerror=alert(1)></script>\x1b[2J\u202etxet")
     expect(page.locator(".found code")).to_contain_text(r"<img src=x onerror=alert(1)></script>")
-    expect(page.get_by_role("button")).to_have_text(["Freeze page"])
+    expect(page.get_by_role("button")).to_have_text(["Freeze page", "Show the whole record"])
 
 
+@only_in("memory")
 def test_says_what_does_not_answer(page: Page, shop: Shop) -> None:
     alert = page.get_by_role("alert")
     page.goto(shop.do("trouble").address)
@@ -423,6 +320,86 @@ def test_says_what_does_not_answer(page: Page, shop: Shop) -> None:
     expect(page.locator("h1")).to_have_text("3 problems")
 
 
+def test_an_old_link_locks_out_only_its_own_tab(page: Page, shop: Shop) -> None:
+    old = shop.do("trouble").link
+    shop.restart_web()
+    page.goto(shop.link + LEDGER)
+    expect(page.locator("h1")).to_have_text("ledger")
+    second = page.context.new_page()
+    second.goto(old)
+    expect(second.get_by_role("alert")).to_contain_text("This page needs its token")
+    shop.do("reject")
+    expect(page.get_by_role("link", name="Dead letters 61")).to_be_visible()
+    page.reload()
+    expect(page.locator("h1")).to_have_text("ledger")
+
+
+def test_a_new_link_clears_the_complaints_about_the_token(page: Page, shop: Shop) -> None:
+    page.goto(shop.do("trouble").link + LEDGER)
+    expect(page.locator(".records li")).to_have_count(25)
+    shop.restart_web()
+    expect(page.get_by_role("alert")).to_contain_text("This page needs its token")
+    click(page, "Redeliver partition 0, offset 0")
+    expect(page.get_by_role("status")).to_contain_text("the token is missing")
+    page.context.new_page().goto(shop.link)
+    expect(page.locator(".live")).to_have_text("Live")
+    expect(page.get_by_role("alert")).to_be_empty()
+    expect(page.get_by_role("status")).to_be_empty()
+
+
+def test_the_search_and_its_results_are_on_the_first_screen(page: Page, shop: Shop) -> None:
+    page.set_viewport_size({"width": 1280, "height": 800})
+    page.goto(shop.do("long names", "ids").link)
+    expect(page.locator("article .reasons")).to_have_count(3)
+    expect(page.get_by_label("Search topics")).to_be_in_viewport(ratio=1)
+    page.screenshot(path=SCREENSHOTS / "web-long-names.png")
+    page.get_by_label("Search topics").fill("id-1")
+    expect(page.locator(".match h3")).to_be_in_viewport(ratio=1)
+
+
+def test_a_pasted_id_may_have_spaces_around_it(page: Page, shop: Shop) -> None:
+    page.goto(shop.do("ids").link + "&topic=orders&tab=find")
+    for pasted, offset in [("id-1 ", 1), (" id-0", 0), ("id-2", 2), ("id-2 ", 3)]:
+        page.get_by_label("The whole id").fill(pasted)
+        expect(page.locator(".found")).to_contain_text(f"offset {offset}")
+        expect(page.get_by_label("The whole id")).to_have_value(pasted)
+
+
+def test_each_record_can_be_read_whole(page: Page, shop: Shop) -> None:
+    dialog = page.get_by_role("dialog")
+
+    def read(place: Locator, name: str) -> None:
+        place.get_by_role("button", name="Show the whole record").click()
+        expect(dialog.locator("[data-key=Key] dd")).to_have_text(f"key of {name}")
+        expect(dialog.locator("[data-key=Headers] dd")).to_have_text(f"trace: {'h' * 5000}{name}")
+        payload = dialog.locator("pre").text_content().encode()
+        is_whole = payload == "<b>é ".encode() * 173_900 + f"{name:>10}".encode()
+        assert is_whole  # a comparison in the assertion would print megabytes
+
+    shop.do("whole")
+    for route, name in [
+        ("group=reader&tab=letters", "letters"),
+        ("group=reader&tab=pending", "pending"),
+        ("group=reader&tab=waiting", "waiting"),
+        ("tab=waiting", "history"),
+        ("tab=delayed", "delayed"),
+    ]:
+        page.goto(f"{shop.link}&topic=big&{route}")
+        row = page.locator(".records li", has_text=f"key of {name}")
+        row.locator("summary").press("Enter")
+        read(row, name)
+        page.keyboard.press("Escape")
+    page.goto(shop.link)
+    read(page.locator("article", has_text="Failing"), "pending")
+    click(page, "Close")
+    read(page.locator("article", has_text="Dead letters"), "letters")
+    page.screenshot(path=SCREENSHOTS / "web-whole.png")
+    shop.run("discard", "big", "reader", "--all", "--yes")
+    expect(page.locator("h1")).to_have_text("1 problem")
+    expect(dialog.locator("[data-key=Key] dd")).to_have_text("key of letters")
+
+
+@only_in("file")
 def test_hundreds_of_groups(page: Page, shop: Shop) -> None:
     page.goto(shop.do("many", "reject").link)
     expect(page.locator("article .chip")).to_have_text(["No members"] * 3 + ["Dead letters"])
@@ -437,16 +414,18 @@ def test_hundreds_of_groups(page: Page, shop: Shop) -> None:
     expect(groups).to_have_text(["group-599"])
 
 
+@only_in("memory")
 def test_a_million_records_and_100000_dead_letters(page: Page, shop: Shop) -> None:
     page.goto(shop.do("huge").link + "&topic=big&group=slow&tab=letters")
     expect(page.locator(".records li")).to_have_count(25)
-    click(page, "Discard all…")
+    click(page, "Discard all 100,000…")
     click(page, "Discard 100,000")
     expect(page.locator(".empty b")).to_have_text("No dead letters")
     click(page, "Lag 1,000,000", "link")
     expect(page.locator(".place").first).to_have_text("0:100000")
 
 
+@only_in("memory")
 def test_picture_of_the_readme(page: Page, shop: Shop) -> None:
     width = 960  # just enough for two cards in a row
     page.set_viewport_size({"width": width, "height": 900})
@@ -455,9 +434,11 @@ def test_picture_of_the_readme(page: Page, shop: Shop) -> None:
     expect(page.locator("article")).to_contain_text([re.compile(hung), re.compile(failing)])
     bottom = page.locator(".problems").evaluate("cards => cards.getBoundingClientRect().bottom")
     top = {"x": 0, "y": 0, "width": width, "height": bottom + 16}
+    expect(page.locator("button[aria-disabled]")).to_have_count(0)
     page.screenshot(path=PICTURES / "stuck.png", clip=top)
 
 
+@only_in("memory")
 def test_screens(page: Page, shop: Shop) -> None:
     def shoot(name: str) -> None:
         for device, width, scheme, paper in [
@@ -468,6 +449,8 @@ def test_screens(page: Page, shop: Shop) -> None:
             page.set_viewport_size({"width": width, "height": 900})
             page.emulate_media(color_scheme=scheme)
             expect(page.locator("body")).to_have_css("background-color", paper)
+            if not page.get_by_role("dialog").count():
+                expect(page.locator("main button[aria-disabled]")).to_have_count(0)
             assert page.evaluate("document.documentElement.scrollWidth") <= width
             page.screenshot(path=SCREENSHOTS / f"web-{name}-{device}.png", full_page=True)
 
@@ -485,7 +468,7 @@ def test_screens(page: Page, shop: Shop) -> None:
     expect(page.locator(".records li")).to_have_count(20)
     page.locator("summary").nth(1).click()
     shoot("letters")
-    click(page, "Discard matching…")
+    click(page, "Discard 20 matching…")
     expect(page.locator("dialog")).to_be_visible()
     shoot("question")
     page.keyboard.press("Escape")

@@ -1,5 +1,8 @@
-// Shop serves the page of a broker in memory, for test_page.py. It prints the link, and then
-// carries out and echoes the commands on standard input, until that ends.
+// Shop fills a broker for the tests of the page. It prints a line when the broker is open, and then carries out and
+// echoes the commands on standard input, until that ends. For a broker in memory, it serves the page, and the line is
+// the link.
+//
+//	shop [--read-only] BROKER
 package main
 
 import (
@@ -12,16 +15,19 @@ import (
 	"net"
 	"net/http"
 	"os"
+	"strings"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/admin/web"
+	_ "github.com/eventbroker/eventbroker/broker/cluster/natscluster"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/eventbroker"
 )
 
 // hostile would run a script, hide text or turn it around, if it were not shown as text.
 const hostile = "<img src=x onerror=alert(1)></script>\x1b[2J\u202etxet"
 
-var b = must(event.New(1_000_000, event.Options{KafkaLimits: true, Binary: true, MaxPayload: 1 << 20}))
+var b *event.Broker
 
 var commands = map[string]func(){
 	"stuck":   stuck,
@@ -52,6 +58,34 @@ var commands = map[string]func(){
 			send(topic, "x", event.SendOptions{Time: time.Now().Add(-time.Hour)})
 		}
 	},
+	"whole": whole,
+	"ids": func() {
+		group("orders", "billing", 1)
+		for _, id := range []string{"id-0", "id-1", "id-2", "id-2 "} {
+			send("orders", "a book", event.SendOptions{ID: id})
+		}
+	},
+	"reasons": func() {
+		reject("payments", "ledger", 1801, "HTTP 500", event.SendOptions{}, "x")
+		reject("payments", "ledger", 1199, "HTTP 5001 fraud", event.SendOptions{}, "x")
+	},
+	"odd reasons": func() {
+		for _, reason := range []string{"Bad  Input:\n\tline 2", "header\r\nmissing \x1b[0m", "", "other"} {
+			reject("payments", "ledger", 1, reason, event.SendOptions{}, "x")
+		}
+	},
+	"distinct": func() {
+		for i := range 100_000 {
+			reject("payments", "ledger", 1, fmt.Sprintf("order %06d is unknown", i), event.SendOptions{}, "x")
+		}
+	},
+	"long names": func() {
+		for i := range 4 {
+			name := fmt.Sprint(strings.Repeat("a-long-name-", 5), i)
+			text := strings.Repeat("a long text ", 40)
+			reject(name, name, 1, text, event.SendOptions{}, text)
+		}
+	},
 	"huge": func() {
 		reject("big", "slow", 100_000, "timeout", event.SendOptions{}, "x")
 		for range 1_000_000 {
@@ -63,11 +97,16 @@ var commands = map[string]func(){
 func main() {
 	readOnly := flag.Bool("read-only", false, "")
 	flag.Parse()
-	page := must(web.NewHandler(b, web.Options{Title: "orders.db", ReadOnly: *readOnly}))
-	listener := must(net.Listen("tcp", "127.0.0.1:0"))
-	http.Handle("/ops/broker", page)
-	go func() { panic(http.Serve(listener, nil)) }()
-	fmt.Println(page.Link("http://" + listener.Addr().String() + "/ops/broker"))
+	b = must(eventbroker.At(context.Background(), flag.Arg(0), eventbroker.Options{Binary: new(true), NoSync: true}))
+	if flag.Arg(0) == "memory:" {
+		page := must(web.NewHandler(b, web.Options{Title: "orders.db", ReadOnly: *readOnly}))
+		listener := must(net.Listen("tcp", "127.0.0.1:0"))
+		http.Handle("/ops/broker", page)
+		go func() { panic(http.Serve(listener, nil)) }()
+		fmt.Println(page.Link("http://" + listener.Addr().String() + "/ops/broker"))
+	} else {
+		fmt.Println("open")
+	}
 	lines := bufio.NewScanner(os.Stdin)
 	for lines.Scan() {
 		commands[lines.Text()]()
@@ -88,7 +127,7 @@ func send(topic, payload string, o event.SendOptions) {
 
 func group(topic, name string, partitions int) {
 	must(b.Create(topic, partitions))
-	must(b.CreateGroup(topic, name))
+	must(b.CreateGroup(topic, name, event.ByPartition))
 }
 
 func join(topic, group, member string) *event.Consumer {
@@ -104,10 +143,13 @@ func settle(topic, group, member string, outcome event.Outcome, reason string, a
 }
 
 func reject(topic, name string, n int, reason string, o event.SendOptions, payload string) {
+	const member = "web-1-977-c41d"
 	group(topic, name, 1)
+	consumer := join(topic, name, member)
 	for range n {
 		send(topic, payload, o)
-		settle(topic, name, "web-1-977-c41d", event.Reject, reason, time.Now().Add(-40*time.Minute))
+		record := must(consumer.NextAt(nil, 1, ago(40))).Records[0]
+		must(b.SettleWith(topic, name, member, record.Settle(event.Reject), reason, ago(40)))
 	}
 }
 
@@ -161,7 +203,7 @@ func outage() {
 func poison() {
 	must(b.Create("orders", 1))
 	must(b.CreateGroup("orders", "billing", event.ByKey))
-	must(b.CreateGroup("orders", "mail"))
+	must(b.CreateGroup("orders", "mail", event.ByPartition))
 	must(b.JoinWith("orders", "billing", "web-1", event.Rules{Order: event.ByKey}))
 	for i, reason := range []string{"no such currency", "bank: timeout"} {
 		send("orders", "a book", event.SendOptions{ID: fmt.Sprint("order-", i), Key: fmt.Sprint("customer-", i)})
@@ -175,6 +217,27 @@ func poison() {
 		}
 	}
 	settle("orders", "mail", "mail-1", event.Ack, "", time.Now())
+}
+
+// whole puts a record of almost 1 MiB into each list. Its payload and its header end with the name of that list.
+func whole() {
+	group("big", "reader", 1)
+	must(b.Retain("big", event.Retention{Duration: time.Hour}))
+	for _, list := range []string{"history", "letters", "pending", "waiting", "delayed"} {
+		o := event.SendOptions{
+			Key:     "key of " + list,
+			Headers: []event.Header{{Name: "trace", Value: strings.Repeat("h", 5000) + list}},
+		}
+		if list == "delayed" {
+			o.Delay = time.Hour
+		}
+		send("big", strings.Repeat("<b>é ", 173_900)+fmt.Sprintf("%10s", list), o)
+	}
+	settle("big", "reader", "web-1", event.Ack, "", time.Now())
+	settle("big", "reader", "web-1", event.Reject, "too long", time.Now())
+	for range 2 {
+		settle("big", "reader", "web-1", event.Retry, "too long", time.Now())
+	}
 }
 
 // replay moves a group back to yesterday's records.
