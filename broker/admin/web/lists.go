@@ -164,14 +164,3 @@ func (h *Handler) delayed(ctx context.Context, query url.Values) (any, error) {
 	}
 	return page, nil
 }
-
-// find says what has become of the record with the parameter "id". White space around an id is usually an accident of
-// pasting, so it counts only if a record has just that id.
-func (h *Handler) find(_ context.Context, query url.Values) (any, error) {
-	id := query.Get("id")
-	found, err := admin.Find(h.broker, query.Get("topic"), id)
-	if trimmed := cmp.Or(strings.TrimSpace(id), id); found.Partition == nil && trimmed != id {
-		return admin.Find(h.broker, query.Get("topic"), trimmed)
-	}
-	return found, err
-}

@@ -15,13 +15,16 @@ import (
 var errRecordGone = refusal{http.StatusGone, "the record has left this list"}
 
 // record returns a record without cutting its texts. The query names a dead letter by its "delivery", a delayed record
-// by the [admin.Cursor] "from" just before it, and any other record by "partition" and "offset".
+// by the [admin.Cursor] "from" just before it, and any other record by its "id", or by "partition" and "offset".
 func (h *Handler) record(ctx context.Context, query url.Values) (any, error) {
 	read := h.recordAt
-	if query.Has("delivery") {
+	switch {
+	case query.Has("delivery"):
 		read = h.deadLetter
-	} else if query.Has("from") {
+	case query.Has("from"):
 		read = h.delayedRecord
+	case query.Has("id"):
+		read = h.recordWithID
 	}
 	record, err := read(ctx, query)
 	return admin.NewRecord(record, 0), err
@@ -52,6 +55,14 @@ func (h *Handler) delayedRecord(ctx context.Context, query url.Values) (none eve
 		return delayed.Record, err
 	}
 	return none, errRecordGone
+}
+
+func (h *Handler) recordWithID(_ context.Context, query url.Values) (none event.ConsumerRecord, _ error) {
+	found, err := h.broker.Find(query.Get("topic"), query.Get("id"))
+	if found.Record == nil {
+		return none, cmp.Or[error](err, errRecordGone)
+	}
+	return *found.Record, nil
 }
 
 func (h *Handler) recordAt(_ context.Context, query url.Values) (none event.ConsumerRecord, _ error) {

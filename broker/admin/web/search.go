@@ -6,15 +6,33 @@ import (
 	"errors"
 	"net/url"
 	"slices"
+	"strings"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/admin"
 )
 
-// A searchResult has the records with an id, from at most pageSize topics.
+// find returns the record with the parameter "id", and its state. White space around an id is usually an accident of
+// pasting, so it counts only if a record has just that id.
+func (h *Handler) find(_ context.Context, query url.Values) (any, error) {
+	name, id := query.Get("topic"), query.Get("id")
+	found, err := h.broker.Find(name, id)
+	if trimmed := cmp.Or(strings.TrimSpace(id), id); trimmed != id && (err != nil || found.Partition < 0) {
+		id = trimmed
+		found, err = h.broker.Find(name, id)
+	}
+	if err != nil {
+		return nil, err
+	}
+	topic, err := h.broker.Inspect(name)
+	return admin.NewRecordStatus(id, found, new(admin.NewTopic(name, topic)), maxText), err
+}
+
+// A searchResult has the records with an id.
 type searchResult struct {
-	Search  string  `json:"search"` // the id
-	Matches []match `json:"matches"`
+	Search  string   `json:"search"`  // the id
+	Matches []match  `json:"matches"` // at most pageSize
+	Others  []string `json:"others"`  // the other topics that know the id
 }
 
 type match struct {
@@ -28,17 +46,21 @@ func (h *Handler) search(ctx context.Context, query url.Values) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	result := searchResult{Search: query.Get("id"), Matches: []match{}}
+	result := searchResult{Search: query.Get("id"), Matches: []match{}, Others: []string{}}
 	for _, topic := range latest.(overview).Topics {
-		if !mayKnowIDs(&topic) || len(result.Matches) == pageSize {
+		if !mayKnowIDs(&topic) {
 			continue
 		}
-		found, err := admin.Find(h.broker, topic.Name, result.Search)
-		if err = cmp.Or(ctx.Err(), err); err != nil && !errors.Is(err, broker.ErrInvalidArgument) {
+		found, err := h.broker.Find(topic.Name, result.Search)
+		switch err = cmp.Or(ctx.Err(), err); {
+		case errors.Is(err, broker.ErrInvalidArgument), err == nil && found.Partition < 0:
+		case err != nil:
 			return nil, err
-		}
-		if found.Partition != nil {
-			result.Matches = append(result.Matches, match{topic.Name, found})
+		case len(result.Matches) == pageSize:
+			result.Others = append(result.Others, topic.Name)
+		default:
+			record := admin.NewRecordStatus(result.Search, found, &topic, maxText)
+			result.Matches = append(result.Matches, match{topic.Name, record})
 		}
 	}
 	return result, nil

@@ -81,14 +81,28 @@
  * @property {number?} partition
  * @property {number?} offset
  * @property {string?} due
- * @property {{name: string, state: string, attempt?: number, reason?: string, delivery?: number}[]} groups
+ * @property {GroupRecordStatus[]} groups
+ * @property {BrokerRecord?} record
+ * @property {string} [text] why there is no record
+ */
+
+/**
+ * @typedef {object} GroupRecordStatus
+ * @property {string} name
+ * @property {string} state
+ * @property {number} [attempt]
+ * @property {string} [reason]
+ * @property {number} [delivery]
+ * @property {string} [waits_for]
+ * @property {{offset: number, id?: string, rests_until?: string}} [head]
+ * @property {string} [text]
  */
 
 /** @typedef {Omit<BrokerRecord, "payload" | "size">} RecordOutline what a search by id knows of a record */
 /** @typedef {{time: string, title: string, read_only: boolean, topics: Topic[], problems: Problem[]}} Overview */
 /** @typedef {{records: BrokerRecord[], next: string}} List */
 /** @typedef {{count: number, distinct: number, reasons: {reason: string, count: number}[]}} Tally of dead letters */
-/** @typedef {{search: string, matches: {topic: string, record: RecordStatus}[]}} SearchResult */
+/** @typedef {{search: string, matches: {topic: string, record: RecordStatus}[], others: string[]}} SearchResult */
 /** @typedef {Record<string, string | undefined>} Query */
 
 // The program gives up after 5 and 30 seconds, and says why. These limits are for a program that is silent.

@@ -1,17 +1,16 @@
 // Finds the record with an id, and forgets ids.
 
-/** @type {Record<string, [tone: string, meaning: string]>} maps the state of a record to its appearance */
+/** @type {Record<string, [tone: string, meaning?: string]>} maps the state of a record to its appearance */
 const STATES = {
-  delayed: ["plain", "It has not entered its partition."],
-  waiting: ["plain", "It waits for a worker, or behind an earlier record."],
-  running: ["accent", "It is in flight: a member has it."],
-  retrying: ["warning", "It has failed, and gets another attempt."],
+  delayed: ["plain"],
+  waiting: ["plain"],
+  running: ["accent"],
+  retrying: ["warning"],
   dead_letter: ["bad", "It was rejected, or its last attempt has failed."],
-  dropped: ["warning", "It was cancelled, discarded or skipped, or the group was added later. To send it again, forget its id, or send with the option latest."],
+  dropped: ["warning", "It was cancelled, discarded or skipped. To send it again, forget its id, or send with the option latest."],
   handled: ["good", "The group has acknowledged it."],
   unknown: ["plain", "The topic no longer knows."],
 };
-const OUTDATED = "A later record took the id of this outdated dead letter.";
 
 /** @type {(topic: string, id: string) => Promise<void>} */
 function forget(topic, id) {
@@ -27,16 +26,25 @@ function forget(topic, id) {
 /** @param {string} name */
 const stateChip = (name) => chip(STATES[name]?.[0] ?? "plain", name.replace("_", " "));
 
-/** @type {(scope: Query, state: string, record: RecordOutline) => Child} */
-function stateButtons(scope, state, record) {
+/** @type {(topic: string, id: string, text: string) => HTMLElement} */
+const findLink = (topic, id, text) => html("a", { href: address({ topic, tab: "find", id }) }, text);
+
+/** @type {(scope: Query, group: GroupRecordStatus, record: RecordOutline) => Child} */
+function stateButtons(scope, { state, waits_for }, record) {
   if (state === "dead_letter") return repairButtons(scope, record);
-  return (state === "retrying" || state === "running") && buttonRow(rejectButton(scope, record));
+  return buttonRow(
+    waits_for === "pause" && resumeButton(scope),
+    waits_for === "backoff" && retryButton(scope, record),
+    (state === "retrying" || state === "running") && rejectButton(scope, record),
+  );
 }
 
-/** @type {(topic: string, found: RecordStatus, group: RecordStatus["groups"][number]) => HTMLElement} */
-function groupState(topic, { id, partition, offset }, { name, state, attempt, reason, delivery }) {
-  const record = partition !== null && offset !== null && { id, partition, offset, attempt, reason, delivery };
-  const tab = state === "dead_letter" ? "letters" : state === "waiting" ? "waiting" : "pending";
+/** @type {(topic: string, found: RecordStatus, group: GroupRecordStatus) => HTMLElement} */
+function groupState(topic, { id, partition, offset }, group) {
+  const { name, state, attempt, reason, delivery, waits_for, head, text } = group;
+  const record = partition !== null && offset !== null && { id, partition, offset, attempt, reason, delivery, rests_until: head?.rests_until };
+  const tab = state === "dead_letter" ? "letters" : head && waits_for !== "pause" && waits_for !== "worker" ? "pending" : "waiting";
+  const blocker = head?.offset !== offset && head?.id !== id && head?.id;
   return html(
     "li",
     { "data-key": name },
@@ -44,28 +52,40 @@ function groupState(topic, { id, partition, offset }, { name, state, attempt, re
     " ",
     stateChip(state),
     " ",
-    html("span", { class: "faint" }, state === "unknown" && delivery ? OUTDATED : STATES[state]?.[1]),
+    html("span", { class: text ? "why" : "faint" }, text ? visible(text) : STATES[state]?.[1]),
     html(
       "div",
       { class: "progress" },
-      facts({ Attempts: record && failedAttempts(record), Reason: reasonOf(reason) }),
-      record && stateButtons({ topic, group: name }, state, record),
+      facts({ Behind: blocker && findLink(topic, blocker, visible(blocker)), Attempts: record && failedAttempts(record), Reason: reasonOf(reason) }),
+      record && stateButtons({ topic, group: name }, group, record),
     ),
   );
 }
 
+/**
+ * historyHint links to the lists of the topics that may still have a record whose id they have forgotten.
+ * @param {Topic[]} topics
+ */
+function historyHint(topics) {
+  const links = topics.filter(({ history }) => history?.records).map(({ name }) => [" ", html("a", { href: address({ topic: name, tab: "waiting" }) }, name)]);
+  return links.length > 0 && [" Look in the history of:", links];
+}
+
 /** @type {(topic: string, found: RecordStatus) => Child} */
 function foundRecord(topic, found) {
-  const { id, state, partition, offset, due, groups } = found;
-  if (partition === null) return emptyState("This id is unknown", "It was never sent to this topic, or the topic has forgotten it.");
+  const { id, state, partition, offset, due, groups, record, text } = found;
   const place = `partition ${partition}, ${offset !== null ? `offset ${offset}` : state === "delayed" ? "delayed" : "cancelled"}`;
   const buttons =
     state === "delayed" // the broker refuses to forget the id of a delayed record
       ? delayedButtons(topic, { id, due: due ?? undefined })
       : buttonRow(button("Forget id…", () => forget(topic, id), { class: "discard" }));
+  const content = record
+    ? { ...recordFacts(record), Id: null, Payload: [payloadOf(record), record.cut && wholeButton({ api: "find", topic }, record)] }
+    : { Payload: html("span", { class: "faint" }, text) };
   return [
-    html("div", { class: "found" }, facts({ Id: code(id), State: stateChip(state), Record: place, Due: due && moment(due) }), buttons),
+    html("div", { class: "found" }, facts({ Id: code(id), State: stateChip(state), Record: place }), buttons),
     groups.length > 0 && html("ul", { class: "members" }, groups.map((group) => groupState(topic, found, group))),
+    html("div", { class: "found-content" }, facts(content)),
   ];
 }
 
@@ -76,32 +96,40 @@ function findTab(topic, route) {
     if (!route.id) return emptyState("Type an id", "The topic finds a record while it remembers the id, and a dead letter as long as that exists.");
     if (list instanceof RequestError) return emptyState("The record cannot be shown", visible(list.message));
     // While the reader types, the answer may belong to an earlier text.
-    return list && "id" in list && list.id.trim() === route.id.trim() ? foundRecord(topic.name, list) : emptyState("Loading…");
+    if (!list || !("id" in list) || list.id.trim() !== route.id.trim()) return emptyState("Loading…");
+    return list.partition === null ? emptyState("This id is unknown", list.text, historyHint([topic])) : foundRecord(topic.name, list);
   };
   return [html("div", { class: "tools" }, searchField(route, "id", "The whole id of a record")), result()];
 }
 
 /**
- * matchesOf returns the records whose id is the route's search, or null until they have arrived.
+ * searchResultOf returns the records whose id is the route's search, or null until they have arrived.
  * @param {Query} route
  */
-function matchesOf(route) {
+function searchResultOf(route) {
   const { list } = state;
-  return list && "matches" in list && list.search === route.search?.trim() ? list.matches : null;
+  return list && "matches" in list && list.search === route.search?.trim() ? list : null;
 }
 
 /** @type {(route: Query) => Child} */
 function idMatches(route) {
   if (route.search && state.list instanceof RequestError) return emptyState("The ids cannot be searched", visible(state.list.message));
-  return matchesOf(route)?.map(({ topic, record }) => {
-    const link = html("a", { href: address({ topic, tab: "find", id: record.id }) }, topic);
-    return html("section", { class: "list match", "data-key": topic }, html("h3", {}, "A record in ", link), foundRecord(topic, record));
-  });
+  const result = searchResultOf(route);
+  if (!result) return null;
+  const { search, matches, others } = result;
+  const links = others.map((topic) => [" ", findLink(topic, search, topic)]);
+  return [
+    others.length > 0 && html("p", { class: "others" }, `${plural(matches.length + others.length, "topic")} have this id. Not shown below:`, links),
+    matches.map(({ topic, record }) =>
+      html("section", { class: "list match", "data-key": topic }, html("h3", {}, "A record in ", findLink(topic, record.id, topic)), foundRecord(topic, record)),
+    ),
+  ];
 }
 
 /** @type {(route: Query) => Child} */
 function noNameMatches(route) {
-  const matches = matchesOf(route);
-  if (!matches) return emptyState("No topic or group matches", state.list instanceof RequestError ? "" : "Looking for a record with this id…");
-  return matches.length === 0 && emptyState("No topic, group or id matches", "Search for a part of a name, or for a whole id. Topics forget the ids of settled records after a while.");
+  const result = searchResultOf(route);
+  if (!result) return emptyState("No topic or group matches", state.list instanceof RequestError ? "" : "Looking for a record with this id…");
+  const advice = "Search for a part of a name, or for a whole id. A topic forgets the id of a settled record when its id window is over.";
+  return result.matches.length === 0 && emptyState("No topic, group or id matches", advice, historyHint(state.overview?.topics ?? []));
 }

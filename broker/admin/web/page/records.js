@@ -53,6 +53,17 @@ const recordFacts = (record, reason = record.reason) => ({
 });
 
 /**
+ * nameIn returns the parameters that name a record which this request has returned.
+ * @type {(api: string | undefined, record: BrokerRecord) => Query}
+ */
+function nameIn(api, record) {
+  const { id, due, sequence = 0, delivery } = record;
+  if (api === "find") return { id };
+  if (due) return { from: `${Date.parse(due)}-${sequence - 1}` };
+  return api === "letters" ? { delivery: String(delivery) } : positionIn({}, record);
+}
+
+/**
  * showWhole opens a dialog with the uncut texts of a record. A refresh leaves the dialog alone.
  * @type {(source: Query, record: BrokerRecord) => Promise<void>}
  */
@@ -64,9 +75,7 @@ async function showWhole({ api, topic, group }, record) {
   dialog.addEventListener("close", () => dialog.remove());
   document.body.append(dialog);
   dialog.showModal();
-  const { due, sequence = 0, delivery } = record;
-  const name = due ? { from: `${Date.parse(due)}-${sequence - 1}` } : api === "letters" ? { delivery: String(delivery) } : positionIn({}, record);
-  const whole = await request("GET", { api: "record", topic, group, ...name }).catch(asRequestError);
+  const whole = await request("GET", { api: "record", topic, group, ...nameIn(api, record) }).catch(asRequestError);
   if (whole instanceof RequestError) return show(content, emptyState("The record cannot be shown", visible(whole.message)));
   const { key, headers, payload, encoding, cut } = whole;
   show(content, facts({ Record: placeOf(record), ...recordFacts({ ...record, key, headers, payload, encoding, cut }) }));

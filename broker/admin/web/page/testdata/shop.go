@@ -15,6 +15,7 @@ import (
 	"net"
 	"net/http"
 	"os"
+	"slices"
 	"strings"
 	"time"
 
@@ -59,6 +60,13 @@ var commands = map[string]func(){
 		}
 	},
 	"whole": whole,
+	"late":  late,
+	"everywhere": func() {
+		for i := range 40 {
+			group(fmt.Sprintf("topic-%02d", i), "g", 1)
+			send(fmt.Sprintf("topic-%02d", i), "x", event.SendOptions{ID: "order-17"})
+		}
+	},
 	"ids": func() {
 		group("orders", "billing", 1)
 		for _, id := range []string{"id-0", "id-1", "id-2", "id-2 "} {
@@ -238,6 +246,37 @@ func whole() {
 	for range 2 {
 		settle("big", "reader", "web-1", event.Retry, "too long", time.Now())
 	}
+}
+
+// late lets the record order-17, which follows 3,000 others, wait for another cause in each group. The id order-1 is
+// forgotten, but the history has its record.
+func late() {
+	must(b.Create("orders", 1))
+	must(b.Retain("orders", event.Retention{Duration: time.Hour}))
+	send("orders", "a cup", event.SendOptions{ID: "order-1"})
+	must(b.Forget("orders", "order-1"))
+	for range 3 {
+		others := slices.Repeat([]event.ProducerRecord{{Payload: "x"}}, 1000)
+		must(b.SendMany(context.Background(), "orders", others, event.SendManyOptions{}))
+	}
+	for _, name := range []string{"backoff", "key", "pause", "turn", "worker"} {
+		must(b.CreateGroup("orders", name, event.ByKey, event.End))
+		if name != "worker" {
+			must(b.JoinWith("orders", name, "web-1", event.Rules{Order: event.ByKey}))
+		}
+	}
+	send("orders", "a pen", event.SendOptions{ID: "order-16", Key: "ann"})
+	o := event.SendOptions{ID: "order-17", Key: "ann", Time: ago(12), Headers: []event.Header{{Name: "from", Value: "app"}}}
+	send("orders", "a book"+strings.Repeat(".", 1_000_000)+"the end", o)
+	take := func(group string, done ...event.Settlement) *event.ConsumerRecord {
+		return &must(b.NextAt("orders", group, "web-1", done, 1, ago(10))).Records[0]
+	}
+	take("key")
+	retry := take("backoff", take("backoff").Settle(event.Ack)).Settle(event.Retry)
+	retry.Rest = 150 * time.Minute
+	must(b.SettleWith("orders", "backoff", "web-1", retry, "no bank", time.Now()))
+	must(b.SettleWith("orders", "turn", "web-1", take("turn").Settle(event.Ack), "", time.Now()))
+	must(b.Pause("orders", "pause"))
 }
 
 // replay moves a group back to yesterday's records.
