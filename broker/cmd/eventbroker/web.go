@@ -30,8 +30,8 @@ func (a *app) webCommand() *cobra.Command {
 		Short: "serve the live page, which shows what is stuck",
 		Long: `web serves the live page with the problems, topics, groups and dead letters, until
 SIGTERM or Ctrl-C. It can find an id, and has buttons for pause, resume, retry,
-reject, redeliver, discard, end-delay, cancel and forget. It cuts texts at 4,096
-bytes; peek --full shows more. "Freeze page" only stops the updates in your tab.
+reject, redeliver, discard, end-delay, cancel and forget. "Freeze page" only stops
+the updates in your tab.
 
 Open the address that web prints. Its token gives access to the records, so keep
 it secret. The token is random, unless $` + tokenVariable + ` sets it to

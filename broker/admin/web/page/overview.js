@@ -230,8 +230,8 @@ function overviewPage({ topics, problems }, route) {
     html(
       "section",
       { class: "topics" },
-      html("div", { class: "tools" }, html("h2", {}, "Topics and groups")),
       idMatches(route),
+      html("div", { class: "tools" }, html("h2", {}, "Topics and groups")),
       groupTable(topics, problems, route),
     ),
   ];
