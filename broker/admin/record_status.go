@@ -2,9 +2,13 @@ package admin
 
 import (
 	"cmp"
+	"context"
+	"errors"
+	"iter"
 	"slices"
 	"time"
 
+	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
 )
 
@@ -16,6 +20,7 @@ type RecordStatus struct {
 	Offset    *int64              `json:"offset"`    // nil unless the record has entered its partition
 	Due       *time.Time          `json:"due"`
 	Groups    []GroupRecordStatus `json:"groups"`
+	Topic     string              `json:"topic"`
 	Record    *Record             `json:"record"`         // nil if the record is unknown, deleted or damaged
 	Text      string              `json:"text,omitempty"` // why Record is nil
 }
@@ -57,9 +62,36 @@ func Find(b *event.Broker, topic, id string) (RecordStatus, error) {
 	return NewRecordStatus(id, found, new(NewTopic(topic, status)), 0), nil
 }
 
+// Search yields the record with the id from each of these topics that knows it. limit is as for [NewRecord]. It ends
+// after an error of the broker or of ctx. A text that cannot be an id has no match.
+func Search(ctx context.Context, b *event.Broker, topics []Topic, id string, limit int) iter.Seq2[RecordStatus, error] {
+	return func(yield func(RecordStatus, error) bool) {
+		for _, t := range topics {
+			if !t.mayKnowIDs() {
+				continue
+			}
+			found, err := b.Find(t.Name, id)
+			switch err = cmp.Or(ctx.Err(), err); {
+			case errors.Is(err, broker.ErrInvalidArgument): // also if the topic was deleted meanwhile
+			case err != nil:
+				yield(RecordStatus{}, err)
+				return
+			case found.Partition >= 0 && !yield(NewRecordStatus(id, found, &t, limit), nil):
+				return
+			}
+		}
+	}
+}
+
+// mayKnowIDs reports whether a topic is worth a query.
+func (t *Topic) mayKnowIDs() bool {
+	hasRecords := func(g Group) bool { return g.Lag > 0 || g.DeadLetters > 0 }
+	return t.IDs > 0 || t.Queued > 0 || t.Delayed > 0 || slices.ContainsFunc(t.Groups, hasRecords)
+}
+
 // NewRecordStatus converts what [event.Broker.Find] has found in the topic. limit is as for [NewRecord].
 func NewRecordStatus(id string, found event.RecordStatus, t *Topic, limit int) RecordStatus {
-	s := RecordStatus{ID: id, State: found.State, Due: optional(found.Due), Groups: []GroupRecordStatus{}}
+	s := RecordStatus{ID: id, Topic: t.Name, State: found.State, Due: optional(found.Due), Groups: []GroupRecordStatus{}}
 	if found.Partition >= 0 {
 		s.Partition = &found.Partition
 	}

@@ -3,12 +3,9 @@ package web
 import (
 	"cmp"
 	"context"
-	"errors"
 	"net/url"
-	"slices"
 	"strings"
 
-	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/admin"
 )
 
@@ -30,44 +27,27 @@ func (h *Handler) find(_ context.Context, query url.Values) (any, error) {
 
 // A searchResult has the records with an id.
 type searchResult struct {
-	Search  string   `json:"search"`  // the id
-	Matches []match  `json:"matches"` // at most pageSize
-	Others  []string `json:"others"`  // the other topics that know the id
+	Search  string               `json:"search"`  // the id
+	Matches []admin.RecordStatus `json:"matches"` // at most pageSize
+	Others  []string             `json:"others"`  // the other topics that know the id
 }
 
-type match struct {
-	Topic  string             `json:"topic"`
-	Record admin.RecordStatus `json:"record"`
-}
-
-// search is find for all topics. A text that cannot be an id has no match.
+// search is find for all topics.
 func (h *Handler) search(ctx context.Context, query url.Values) (any, error) {
 	latest, err := h.overview(ctx, nil)
 	if err != nil {
 		return nil, err
 	}
-	result := searchResult{Search: query.Get("id"), Matches: []match{}, Others: []string{}}
-	for _, topic := range latest.(overview).Topics {
-		if !mayKnowIDs(&topic) {
-			continue
-		}
-		found, err := h.broker.Find(topic.Name, result.Search)
-		switch err = cmp.Or(ctx.Err(), err); {
-		case errors.Is(err, broker.ErrInvalidArgument), err == nil && found.Partition < 0:
+	result := searchResult{Search: query.Get("id"), Matches: []admin.RecordStatus{}, Others: []string{}}
+	for found, err := range admin.Search(ctx, h.broker, latest.(overview).Topics, result.Search, maxText) {
+		switch {
 		case err != nil:
 			return nil, err
 		case len(result.Matches) == pageSize:
-			result.Others = append(result.Others, topic.Name)
+			result.Others = append(result.Others, found.Topic)
 		default:
-			record := admin.NewRecordStatus(result.Search, found, &topic, maxText)
-			result.Matches = append(result.Matches, match{topic.Name, record})
+			result.Matches = append(result.Matches, found)
 		}
 	}
 	return result, nil
-}
-
-// mayKnowIDs reports whether a topic is worth a query.
-func mayKnowIDs(t *admin.Topic) bool {
-	hasRecords := func(g admin.Group) bool { return g.Lag > 0 || g.DeadLetters > 0 }
-	return t.IDs > 0 || t.Queued > 0 || t.Delayed > 0 || slices.ContainsFunc(t.Groups, hasRecords)
 }

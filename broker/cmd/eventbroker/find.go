@@ -1,6 +1,7 @@
 package main
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"strconv"
@@ -16,11 +17,12 @@ import (
 
 func (a *app) findCommand() *cobra.Command {
 	return &cobra.Command{
-		Use:   "find BROKER TOPIC ID",
+		Use:   "find BROKER [TOPIC] ID",
 		Short: "show the record with an id, and what it waits for",
 		Long: `find shows the whole record with this ID. For each group, it shows the record's
 state, what the record waits for, and the commands that help. It finds a record
 while the topic remembers the id, and a dead letter as long as that exists.
+Without a TOPIC, it searches all topics, and --json prints a line for each match.
 Put -- before an ID that begins with -.
 
   delayed      it has not entered its partition
@@ -36,17 +38,21 @@ Put -- before an ID that begins with -.
 A group that was added too late for the record has it as dropped. A dead letter
 is outdated if a later record has taken its id. Control characters appear as
 escapes, and a record that is not UTF-8 in base64.`,
-		Example: `  eventbroker find orders.db orders order-17
+		Example: `  eventbroker find orders.db order-17
   eventbroker find orders.db orders order-17 --json   for a script`,
 		GroupID:           groupInspect,
 		Args:              arguments,
 		ValidArgsFunction: a.complete,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := checkID(args[2]); err != nil {
+			id := args[len(args)-1]
+			if err := checkID(id); err != nil {
 				return err
 			}
-			return a.withTarget(cmd.Context(), args[:2], func(t *target) error {
-				found, err := admin.Find(t.Broker, t.topic, args[2])
+			return a.withTarget(cmd.Context(), args[:len(args)-1], func(t *target) error {
+				if t.topic == "" {
+					return a.findInAllTopics(cmd.Context(), t, id)
+				}
+				found, err := admin.Find(t.Broker, t.topic, id)
 				if err == nil {
 					a.report(found, "%s", a.describeWhole(t, &found))
 				}
@@ -54,6 +60,32 @@ escapes, and a record that is not UTF-8 in base64.`,
 			})
 		},
 	}
+}
+
+func (a *app) findInAllTopics(ctx context.Context, t *target, id string) error {
+	statuses, err := t.InspectAll()
+	if err != nil {
+		return err
+	}
+	if _, isTopic := statuses[id]; isTopic {
+		return usagef("%s is a topic, so ID is missing in: eventbroker find BROKER [TOPIC] ID", id)
+	}
+	var topics []admin.Topic
+	for _, name := range topicNames(statuses) {
+		topics = append(topics, admin.NewTopic(name, statuses[name]))
+	}
+	for found, err := range admin.Search(ctx, t.Broker, topics, id, 0) {
+		if err != nil {
+			return err
+		}
+		t.topic = found.Topic
+		a.report(found, "Topic %s:\n%s", t.topic, a.describeWhole(t, &found))
+	}
+	if t.topic == "" {
+		fmt.Fprintf(a.err, "No topic knows the id %q: it was never sent, or its record is settled and its id window is "+
+			"over. To see a topic's id window, name the topic before the id.\n", id)
+	}
+	return nil
 }
 
 // describeWhole returns the record, and then its state in each group, so that a long payload hides no state.

@@ -130,6 +130,23 @@ func TestFind_SaysWhyARecordIsLate(t *testing.T) {
 		`It has 1 failed attempt, reason: no\nbank`+seeFirst, why("late"))
 }
 
+func TestFind_SearchesAllTopics(t *testing.T) {
+	f := newFixture(t, 1, "billing").withShortHome()
+	for _, topic := range []string{"idle", "mails"} {
+		ok(t, "create", f.home, topic, "sender")
+	}
+	f.sendJobs("a")
+	ok(t, "send", f.home, "mails", "hello", "--id", "a")
+	assert.Regexp(t, `(?s)^Topic mails:\n.*payload: +hello\n  sender: waiting\n.*Topic orders:\n.*  billing: waiting\n`,
+		ok(t, "find", f.home, "a"))
+	assert.Regexp(t, `^{"id":"a".*"topic":"mails".*\n{"id":"a".*"topic":"orders".*\n$`, ok(t, "find", f.home, "a", "--json"))
+
+	none := run(t, "find", f.home, "b")
+	assert.Equal(t, result{err: none.err}, none)
+	assert.Contains(t, none.err, `No topic knows the id "b"`)
+	assert.Contains(t, run(t, f.on("find")...).err, "orders is a topic, so ID is missing")
+}
+
 func TestFind_SaysThatTheHistoryMayHaveAForgottenID(t *testing.T) {
 	f := newFixture(t, 1, "billing").withShortHome()
 	ok(t, f.on("retain", "--for", "1d")...)

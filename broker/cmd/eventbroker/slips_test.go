@@ -104,6 +104,9 @@ func newExample(t *testing.T, words []string) *example {
 	e := &example{cmd: cmd, words: slices.Clone(words), named: map[string][]string{}}
 	for i, arg := range cmd.Flags().Args() {
 		name := argumentName(cmd, i)
+		if cmd.Name() == "find" && i == cmd.Flags().NArg()-1 { // its TOPIC is optional
+			name = "ID"
+		}
 		e.named[name] = append(e.named[name], arg)
 		if local, isPlace := localFiles[name]; isPlace && arg != "-" {
 			e.words[slices.Index(e.words, arg)] = local
@@ -240,7 +243,11 @@ func checkSlips(t *testing.T, e *example) {
 		}
 		for _, line := range lines {
 			r := e.run(t, line)
-			require.Contains(t, []int{exitFailed, exitUsage}, r.code, "%q\n%s", line, r.out)
+			if e.cmd.Name() == "find" && len(s.with) == 0 && slices.Contains(e.named["TOPIC"], e.words[s.index]) {
+				require.Contains(t, r.out, "a pen", "the search in all topics has the intended result")
+			} else {
+				require.Contains(t, []int{exitFailed, exitUsage}, r.code, "%q\n%s", line, r.out)
+			}
 			require.Equal(t, before, state(), "%q", line)
 		}
 	}

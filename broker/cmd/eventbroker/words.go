@@ -3,6 +3,7 @@ package main
 import (
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -12,16 +13,22 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/cmdline"
 )
 
+// optionalWords matches what a command's Use has beside the names of the required arguments.
+var optionalWords = regexp.MustCompile(`\[.*?]|\.\.\.`)
+
 // arguments checks the arguments against the command's Use, such as "create BROKER TOPIC [GROUP...]".
 func arguments(cmd *cobra.Command, args []string) error {
 	names := strings.Fields(cmd.Use)[1:]
 	usage := strings.Join(append([]string{cmd.CommandPath()}, names...), " ")
+	required := strings.Fields(optionalWords.ReplaceAllString(cmd.Use, ""))[1:]
 	hasList := strings.Contains(cmd.Use, "...")
 	switch i := slices.Index(args, ""); {
-	case len(args) < len(names) && !strings.HasPrefix(names[len(args)], "["):
-		return fmt.Errorf("%s is missing in: %s", argumentName(cmd, len(args)), usage)
+	case len(args) < len(required):
+		return fmt.Errorf("%s is missing in: %s", required[len(args)], usage)
 	case len(args) > len(names) && !hasList:
 		return fmt.Errorf("too many arguments for: %s%s", usage, listFlags(cmd))
+	case i >= 0 && len(args) == len(required):
+		return fmt.Errorf("%s is empty in: %s", required[i], usage)
 	case i >= 0:
 		return fmt.Errorf("%s is empty in: %s", argumentName(cmd, i), usage)
 	case hasList:

@@ -39,8 +39,8 @@ function stateButtons(scope, { state, waits_for }, record) {
   );
 }
 
-/** @type {(topic: string, found: RecordStatus, group: GroupRecordStatus) => HTMLElement} */
-function groupState(topic, { id, partition, offset }, group) {
+/** @type {(found: RecordStatus, group: GroupRecordStatus) => HTMLElement} */
+function groupState({ topic, id, partition, offset }, group) {
   const { name, state, attempt, reason, delivery, waits_for, head, text } = group;
   const record = partition !== null && offset !== null && { id, partition, offset, attempt, reason, delivery, rests_until: head?.rests_until };
   const tab = state === "dead_letter" ? "letters" : head && waits_for !== "pause" && waits_for !== "worker" ? "pending" : "waiting";
@@ -71,9 +71,9 @@ function historyHint(topics) {
   return links.length > 0 && [" Look in the history of:", links];
 }
 
-/** @type {(topic: string, found: RecordStatus) => Child} */
-function foundRecord(topic, found) {
-  const { id, state, partition, offset, due, groups, record, text } = found;
+/** @type {(found: RecordStatus) => Child} */
+function foundRecord(found) {
+  const { topic, id, state, partition, offset, due, groups, record, text } = found;
   const place = `partition ${partition}, ${offset !== null ? `offset ${offset}` : state === "delayed" ? "delayed" : "cancelled"}`;
   const buttons =
     state === "delayed" // the broker refuses to forget the id of a delayed record
@@ -84,7 +84,7 @@ function foundRecord(topic, found) {
     : { Payload: html("span", { class: "faint" }, text) };
   return [
     html("div", { class: "found" }, facts({ Id: code(id), State: stateChip(state), Record: place }), buttons),
-    groups.length > 0 && html("ul", { class: "members" }, groups.map((group) => groupState(topic, found, group))),
+    groups.length > 0 && html("ul", { class: "members" }, groups.map((group) => groupState(found, group))),
     html("div", { class: "found-content" }, facts(content)),
   ];
 }
@@ -97,7 +97,7 @@ function findTab(topic, route) {
     if (list instanceof RequestError) return emptyState("The record cannot be shown", visible(list.message));
     // While the reader types, the answer may belong to an earlier text.
     if (!list || !("id" in list) || list.id.trim() !== route.id.trim()) return emptyState("Loading…");
-    return list.partition === null ? emptyState("This id is unknown", list.text, historyHint([topic])) : foundRecord(topic.name, list);
+    return list.partition === null ? emptyState("This id is unknown", list.text, historyHint([topic])) : foundRecord(list);
   };
   return [html("div", { class: "tools" }, searchField(route, "id", "The whole id of a record")), result()];
 }
@@ -120,8 +120,8 @@ function idMatches(route) {
   const links = others.map((topic) => [" ", findLink(topic, search, topic)]);
   return [
     others.length > 0 && html("p", { class: "others" }, `${plural(matches.length + others.length, "topic")} have this id. Not shown below:`, links),
-    matches.map(({ topic, record }) =>
-      html("section", { class: "list match", "data-key": topic }, html("h3", {}, "A record in ", findLink(topic, record.id, topic)), foundRecord(topic, record)),
+    matches.map((found) =>
+      html("section", { class: "list match", "data-key": found.topic }, html("h3", {}, "A record in ", findLink(found.topic, search, found.topic)), foundRecord(found)),
     ),
   ];
 }
