@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/problem"
 	"github.com/eventbroker/eventbroker/broker/internal/figure"
 )
 
@@ -50,20 +51,20 @@ func (s *RecordStatus) explain(g *GroupRecordStatus, totals *Group, now time.Tim
 	case event.WaitHandler:
 		return g.Head.describe("It", now)
 	case event.WaitDelay:
-		return "It waits until it is due, in " + Age(s.Due.Sub(now)) + "."
+		return "It waits until it is due " + when(*s.Due, now) + "."
 	case event.WaitSalvage:
 		return "It waits for a salvage, because a damaged block holds it up."
 	case event.WaitPause:
 		return "It waits because the group has been paused" + forHowLong(" for ", totals.PausedSince, now) + "."
 	case event.WaitWorker:
-		return "It waits for a worker, because the group has no members."
+		return "It waits for a worker, because the group has no members. Start its worker."
 	case event.WaitKey:
 		return "It waits behind " + g.Head.name() + ", which has the same key. " + g.describeBlocker(totals, now)
 	case event.WaitPartition:
 		return "It waits behind " + g.Head.name() + ", because the group handles each partition in order. " +
 			g.describeBlocker(totals, now)
 	case event.WaitBackoff:
-		return "It waits for the end of its back-off, in " + Age(g.Head.RestsUntil.Sub(now)) + "."
+		return "It waits for its back-off, which ends " + when(*g.Head.RestsUntil, now) + "."
 	case event.WaitRoom:
 		return "It is due, but waits for room, because its partition is full."
 	case event.WaitWindow:
@@ -84,7 +85,7 @@ func (g *GroupRecordStatus) describeBlocker(totals *Group, now time.Time) string
 		text = "That record waits for a free worker. " + totals.describeLoad(now)
 	}
 	if h.Attempt > 1 {
-		text += " It has " + figure.Count(h.Attempt-1, "failed attempt")
+		text += " That record has " + figure.Count(h.Attempt-1, "failed attempt")
 		if h.Reason != "" {
 			return text + ", reason: " + h.Reason
 		}
@@ -107,15 +108,24 @@ func (h *Head) describe(subject string, now time.Time) string {
 	case h.Member != "":
 		return subject + " has been in a handler of " + h.Member + forHowLong(" for ", h.Since, now) + "."
 	case h.RestsUntil != nil && h.RestsUntil.After(now):
-		return subject + " is in a back-off, which ends in " + Age(h.RestsUntil.Sub(now)) + "."
+		return subject + " is in a back-off, which ends " + when(*h.RestsUntil, now) + "."
 	}
 	return ""
 }
 
 // describeLoad says how busy the members are.
 func (g *Group) describeLoad(now time.Time) string {
-	return fmt.Sprintf("The group has %s, %s, and %s in flight%s.", figure.Count(len(g.Members), "member"),
-		figure.Count(g.Lag, "unsettled record"), figure.Number(g.InFlight), forHowLong(", the longest for ", g.Since, now))
+	text := fmt.Sprintf("The group has %s, %s, and %s in flight.", figure.Count(len(g.Members), "member"),
+		figure.Count(g.Lag, "unsettled record"), figure.Number(g.InFlight))
+	if g.Since != nil && now.Sub(*g.Since) >= problem.StuckAfter {
+		text += " A handler has run for " + Age(now.Sub(*g.Since)) + ", and may be stuck."
+	}
+	return text
+}
+
+// when names a time in the future. An age alone may be too short by almost its unit.
+func when(t, now time.Time) string {
+	return fmt.Sprintf("at %s (in %s)", t.Format(time.RFC3339), Age(t.Sub(now)))
 }
 
 // forHowLong returns the words and the age of the time, or "" if the time is missing.

@@ -195,7 +195,7 @@ func (a *app) suggestForWait(t *target, s *admin.RecordStatus, g *admin.GroupRec
 		fallthrough
 	case event.WaitWindow, event.WaitTurn:
 		return []suggestion{{"see more", a.commandLine("peek", t.home, names, "--pending")}}
-	case event.WaitRoom, event.WaitIsolation:
+	case event.WaitHandler, event.WaitRoom, event.WaitIsolation:
 		return []suggestion{{"see more", a.commandLine("status", t.home, nil)}}
 	default:
 		return nil
@@ -213,8 +213,8 @@ func (a *app) suggestForRecord(t *target, s *admin.RecordStatus, g *admin.GroupR
 	case g.State == event.StateRetrying:
 		place := positionFlags(*s.Partition, *s.Offset)
 		return []suggestion{
-			{"reject", a.commandLine("reject", t.home, names, place...)},
 			{"try now", a.commandLine("retry", t.home, names, place...)},
+			{"reject", a.commandLine("reject", t.home, names, place...)},
 		}
 	case g.State == event.StateDropped && !s.IsLate(g):
 		return []suggestion{{"forget id", a.forgetLine(t, s.ID)}}

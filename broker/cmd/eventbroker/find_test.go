@@ -27,15 +27,15 @@ func TestFind(t *testing.T) {
     key:       a
     payload:   a
   audit: waiting
-    It waits for a worker, because the group has no members.
+    It waits for a worker, because the group has no members. Start its worker.
   billing: dead_letter, 1 failed attempt, reason: declined
     try again: eventbroker redeliver orders.db orders billing --number 1
     delete:    eventbroker discard orders.db orders billing --number 1
   mail: retrying, 1 failed attempt, reason: no such\naddress
     It waits for a free worker. The group has 1 member, 1 unsettled record, and 0 in flight.
     see more:  eventbroker peek orders.db orders mail --pending
-    reject:    eventbroker reject orders.db orders mail --partition 0 --offset 0
     try now:   eventbroker retry orders.db orders mail --partition 0 --offset 0
+    reject:    eventbroker reject orders.db orders mail --partition 0 --offset 0
   report: dropped
     forget id: eventbroker forget orders.db orders a
   shipping: handled
@@ -43,13 +43,13 @@ func TestFind(t *testing.T) {
 	assert.Contains(t, ok(t, f.on("find", "a", "--json")...),
 		`{"id":"a","state":"dead_letter","partition":0,"offset":0,"due":null,"groups":[{"name":"audit","state":`+
 			`"waiting","waits_for":"worker","head":{"offset":0,"id":"a","attempt":1},"text":"It waits for a worker, `+
-			`because the group has no members."},`+
+			`because the group has no members. Start its worker."},`+
 			`{"name":"billing","state":"dead_letter","attempt":1,"reason":"declined","delivery":1},`)
 
 	f.delay(time.Now().Add(150*time.Minute), "b")
 	delayed := ok(t, f.on("find", "b")...)
 	assert.Regexp(t, `"b" is due at \S+ \(in 2 h\), in partition 0.\n`, delayed)
-	assert.Contains(t, delayed, "  audit: delayed\n    It waits until it is due, in 2 h.\n")
+	assert.Regexp(t, `  audit: delayed\n    It waits until it is due at \S+ \(in 2 h\).\n`, delayed)
 	ok(t, append(paste(t, delayed, "end-delay"), "--yes")...)
 	assert.NotContains(t, ok(t, f.on("find", "b")...), "end-delay")
 	ok(t, append(paste(t, delayed, "cancel"), "--yes")...)
@@ -107,7 +107,11 @@ func TestFind_SaysWhyARecordIsLate(t *testing.T) {
 		return text
 	}
 	first := f.take("billing")
-	assert.Equal(t, "running\n    It has been in a handler of billing-1 for 3 h.\n", why("first"))
+	assert.Equal(t, "running\n    It has been in a handler of billing-1 for 3 h.\n"+
+		"    see more:  eventbroker status orders.db\n", why("first"))
+	f.sendJobs("other")
+	assert.Contains(t, why("other"), "It waits for a free worker. The group has 1 member, 3 unsettled records, and 1 in "+
+		"flight. A handler has run for 3 h, and may be stuck.\n")
 	const behind = `waiting
     It waits behind the record "first" at offset 0, which has the same key. That record `
 	const seeFirst = "\n    see more:  eventbroker find orders.db orders first\n"
@@ -115,19 +119,21 @@ func TestFind_SaysWhyARecordIsLate(t *testing.T) {
 
 	retry := first.Settle(event.Retry)
 	retry.Rest = 150 * time.Minute
-	_, err := f.SettleWith("orders", "billing", "billing-1", retry, "no\nbank", time.Now())
+	now := time.Now()
+	end := "ends at " + now.Add(retry.Rest).UTC().Format(time.RFC3339) + " (in 2 h)."
+	_, err := f.SettleWith("orders", "billing", "billing-1", retry, "no\nbank", now)
 	require.NoError(t, err)
-	assert.Contains(t, why("first"), "\n    It waits for the end of its back-off, in 2 h.\n")
-	assert.Equal(t, behind+`is in a back-off, which ends in 2 h. It has 1 failed attempt, reason: no\nbank`+seeFirst,
-		why("late"))
+	assert.Contains(t, why("first"), "\n    It waits for its back-off, which "+end+"\n")
+	const failure = ` That record has 1 failed attempt, reason: no\nbank`
+	assert.Equal(t, behind+"is in a back-off, which "+end+failure+seeFirst, why("late"))
 
 	ok(t, f.on("pause", "billing")...)
 	paused := why("late")
 	assert.Regexp(t, `It waits because the group has been paused for \d+ s.`, paused)
 	ok(t, paste(t, paused, "resume")...)
 	ok(t, f.on("retry", "billing")...)
-	assert.Equal(t, behind+"waits for a free worker. The group has 1 member, 2 unsettled records, and 0 in flight. "+
-		`It has 1 failed attempt, reason: no\nbank`+seeFirst, why("late"))
+	assert.Equal(t, behind+"waits for a free worker. The group has 1 member, 3 unsettled records, and 0 in flight."+
+		failure+seeFirst, why("late"))
 }
 
 func TestFind_SearchesAllTopics(t *testing.T) {

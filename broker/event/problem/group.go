@@ -16,8 +16,10 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
+// StuckAfter is the time in flight from which a record counts as stuck.
+const StuckAfter = 10 * time.Second
+
 const (
-	stuckAfter   = 10 * time.Second
 	failingAfter = 2 // failed attempts
 	longBackoff  = 5 * time.Second
 	behindAfter  = 5 * time.Minute
@@ -61,7 +63,7 @@ func (f *finder) checkGroup(t *topic, g *base.GroupStatus) {
 
 // checkPending returns the problems of the records that the group is working on.
 func (f *finder) checkPending(t *topic, g *base.GroupStatus, hasSuspects bool) (found []base.Problem) {
-	stuck := !g.Since.IsZero() && f.now.Sub(g.Since) >= stuckAfter
+	stuck := !g.Since.IsZero() && f.now.Sub(g.Since) >= StuckAfter
 	var pending, failing []base.PendingRecord
 	if stuck || g.Retrying > 0 {
 		pending = read(f, func() ([]base.PendingRecord, error) {
@@ -266,7 +268,7 @@ func (f *finder) explainWait(g *base.GroupStatus, r *base.PendingRecord) string 
 	case r.Member != "" || len(g.Members) == 0:
 	case r.RestsUntil.IsZero() && g.Redeliveries > 0:
 		return " Redeliveries may go before it."
-	case !r.RestsUntil.IsZero() && late >= stuckAfter:
+	case !r.RestsUntil.IsZero() && late >= StuckAfter:
 		return fmt.Sprintf(" Its retry has waited %s for a worker. After slow failures, other records go first.",
 			figure.Age(late))
 	}

@@ -43,7 +43,7 @@ function stateButtons(scope, { state, waits_for }, record) {
 function groupState({ topic, id, partition, offset }, group) {
   const { name, state, attempt, reason, delivery, waits_for, head, text } = group;
   const record = partition !== null && offset !== null && { id, partition, offset, attempt, reason, delivery, rests_until: head?.rests_until };
-  const tab = state === "dead_letter" ? "letters" : head && waits_for !== "pause" && waits_for !== "worker" ? "pending" : "waiting";
+  const tab = state === "dead_letter" ? "letters" : state === "waiting" && ["pause", "worker"].includes(waits_for ?? "") ? "waiting" : "pending";
   const blocker = head?.offset !== offset && head?.id !== id && head?.id;
   return html(
     "li",

@@ -231,7 +231,7 @@ function overviewPage({ topics, problems }, route) {
       "section",
       { class: "topics" },
       idMatches(route),
-      html("div", { class: "tools" }, html("h2", {}, "Topics and groups")),
+      !route.search?.trim() && html("div", { class: "tools" }, html("h2", {}, "Topics and groups")),
       groupTable(topics, problems, route),
     ),
   ];

@@ -13,11 +13,11 @@ def test_a_search_says_why_a_record_is_late(page: Page, shop: Shop) -> None:
     causes = page.locator(".why")
     expect(causes).to_have_text(
         [
-            "It waits for the end of its back-off, in 2 h.",
+            re.compile(r"It waits for its back-off, which ends at \S+ \(in 2 h\)"),
             re.compile('behind the record "order-16" .* same key.* handler of web-1 for 1. min'),
             re.compile("the group has been paused"),
             re.compile("free worker. The group has 1 member, 1 unsettled record, and 0 in flight"),
-            "It waits for a worker, because the group has no members.",
+            "It waits for a worker, because the group has no members. Start its worker.",
         ]
     )
     page.screenshot(path=SCREENSHOTS / "web-late.png", full_page=True)
