@@ -84,7 +84,7 @@ func (s stub) words(t topic, groups ...group) string {
 // EX-56
 func TestFind_KindsAtTheirLimits(t *testing.T) {
 	m := []string{"m"}
-	hung, old := now.Add(-StuckAfter), now.Add(-behindAfter)
+	hung, old := now.Add(-stuckAfter), now.Add(-behindAfter)
 	for i, c := range []struct {
 		topic topic
 		group group
@@ -114,7 +114,7 @@ func TestFind_ReadsThePendingRecord(t *testing.T) {
 	assert.Contains(t, s.words(topic{}, group{Retrying: 2}), "2 records in all")
 	assert.Contains(t, s.words(topic{}, group{Retrying: 1, DeadLetters: 10}), "may be full")
 
-	s.pending[0].Since = now.Add(-StuckAfter)
+	s.pending[0].Since = now.Add(-stuckAfter)
 	assert.Equal(t, "busy", must(s.find(topic{}, group{Since: s.pending[0].Since}))[0].Reason)
 
 	r.Record.Attempt++
@@ -180,7 +180,7 @@ func TestFind_ReportsSuspectsAndThoseWhoWaitForThem(t *testing.T) {
 	assert.Regexp(t, "^1 record may have ended a process", s.words(topic{}, busy("crashes", 1)))
 	assert.Regexp(t, "^m takes no other records.*group other of u", s.words(topic{}, busy("waits", 1)))
 
-	hung := group{Name: "crashes", Lag: 1, Since: now.Add(-StuckAfter)}
+	hung := group{Name: "crashes", Lag: 1, Since: now.Add(-stuckAfter)}
 	assert.Regexp(t, "(?i)restart", stub{}.words(topic{}, hung))
 	assert.NotRegexp(t, "(?i)restart", must(s.find(topic{}, hung))[1].Advice, "it would count as a crash")
 }
