@@ -126,6 +126,10 @@ func TestSend_RefusesLikelyMistakes(t *testing.T) {
 		{[]string{""}, "PAYLOAD is empty"},
 		{[]string{"--", ""}, "PAYLOAD is empty"},
 		{[]string{"x", "--key", ""}, "is empty"},
+		{[]string{"x", "--id", " "}, "is empty"},
+		{[]string{"x", "--key", "--id", "a"}, "--key needs a value, but --id follows"},
+		{[]string{"{id:7}"}, "PAYLOAD is not valid JSON: at line 1, column 2"},
+		{[]string{"--", `{"id": }`}, "PAYLOAD is not valid JSON: at line 1, column 8"},
 		{[]string{"x", "--header", "from="}, "neither part may be empty"},
 		{[]string{"x", "--header", "a=1,b=2"}, "repeat --header"},
 	} {
@@ -141,6 +145,10 @@ func TestSend_RefusesLikelyMistakes(t *testing.T) {
 		assert.Contains(t, r.err, "PAYLOAD is missing", args)
 		assert.Empty(t, r.out, args)
 	}
+	failedProducer := &app{in: strings.NewReader(""), redirected: true}
+	assert.Contains(t, runWith(t.Context(), failedProducer, f.on("send", "--whole", "--id", "a")...).err, "input is empty")
+	table := &app{in: asInput("id,item", "1,pen"), redirected: true}
+	assert.NotContains(t, runWith(t.Context(), table, f.on("send", "--from-line", "2")...).err, "add --from-line")
 	assert.Zero(t, f.status().Sent)
 }
 
@@ -148,7 +156,8 @@ func TestSend_TakesWhatResemblesAMistake(t *testing.T) {
 	f := newFixture(t, 1)
 	for _, args := range [][]string{
 		{}, // an export without records
-		{"--whole"},
+		{"{name} has ordered"},
+		{"{id:7}", "--header", "content-type=text/plain"},
 		{"--key", "John", "--", "Smith"},
 		{"a", "--header", "accept=a,b"},
 		{"b", "--header", "dn=cn=ann,dc=shop"},
@@ -158,5 +167,5 @@ func TestSend_TakesWhatResemblesAMistake(t *testing.T) {
 		assert.Zero(t, r.code, args)
 		assert.Empty(t, r.err, args)
 	}
-	assert.Equal(t, []string{"", "Smith", "a", "b", "c"}, f.payloads())
+	assert.Equal(t, []string{"{name} has ordered", "{id:7}", "Smith", "a", "b", "c"}, f.payloads())
 }

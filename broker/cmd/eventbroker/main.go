@@ -67,7 +67,7 @@ type app struct {
 	in          io.Reader
 	out         io.Writer // results; execute reports a failed write, so commands need not
 	err         io.Writer // questions, progress and warnings; execute makes it hide secrets
-	given       []string  // the command line and $NATS_URL, whose secrets no message may repeat
+	given       []string  // $NATS_URL and the words that may be addresses; no message repeats their secrets
 	interactive bool      // whether a person can answer a question
 	redirected  bool      // whether in is a file or a pipe
 	inspects    bool      // whether the command changes nothing by itself
@@ -93,15 +93,23 @@ func usagef(format string, args ...any) error { return usageError{fmt.Errorf(for
 func (a *app) execute(ctx context.Context, args []string) int {
 	out := &checkedWriter{Writer: a.out}
 	a.out = out
-	a.given = append([]string{os.Getenv("NATS_URL")}, args...)
-	a.err = address.HidingWriter{Writer: a.err, Texts: a.given}
+	messages := a.err
+	hide := func(words []string) {
+		a.given = append([]string{os.Getenv("NATS_URL")}, words...)
+		a.err = address.HidingWriter{Writer: messages, Texts: a.given}
+	}
+	hide(args)
 	root := a.rootCommand()
 	started := false
 	root.PersistentPreRunE = func(cmd *cobra.Command, _ []string) error {
 		started = true
 		a.hasTimeout = cmd.Flags().Changed("timeout")
 		a.inspects = cmd.GroupID == groupInspect
-		return cmp.Or(checkWords(cmd, args), a.checkGlobalFlags())
+		if err := cmp.Or(checkWords(cmd, args), a.checkGlobalFlags()); err != nil {
+			return err
+		}
+		hide(withoutRecordTexts(cmd, args))
+		return nil
 	}
 	root.SetArgs(args)
 	root.SetOut(a.out)
@@ -120,8 +128,8 @@ func (a *app) execute(ctx context.Context, args []string) int {
 	case isClosedPipe(err) && errors.Is(err, out.err):
 		return exitClosedPipe
 	}
-	if !started || errors.As(err, new(*nameError)) { // half a value may be the cause
-		err = errors.Join(err, adviseQuotes(cmd, args))
+	if !started || errors.As(err, new(*nameError)) { // a missing value, or half a value, may be the cause
+		err = cmp.Or(cmdline.CheckWords(cmd.Flags(), args, nil), errors.Join(err, adviseQuotes(cmd, args)))
 	}
 	message := address.Hide(err.Error(), a.given...)  // while its characters are unchanged
 	message = strings.ReplaceAll(message, "\t", "  ") // cobra indents with tabs

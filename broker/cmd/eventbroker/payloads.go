@@ -13,12 +13,9 @@ import (
 
 // sendArguments checks the arguments of send. A second PAYLOAD is probably a part of the first, or of a flag's value.
 func sendArguments(cmd *cobra.Command, args []string) error {
-	switch {
-	case len(args) > 3:
+	if len(args) > 3 {
 		return errors.New("send takes one PAYLOAD; if a payload or a flag's value has spaces, put it in quotes\n" +
 			"For several records, write a line for each to standard input, or use --file")
-	case len(args) == 3 && args[2] == "":
-		return errors.New("PAYLOAD is empty; to send an empty record, pipe an empty input to send --whole")
 	}
 	return arguments(cmd, args)
 }

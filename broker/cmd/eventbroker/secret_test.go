@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"encoding/json"
 	"os"
 	"path/filepath"
 	"slices"
@@ -13,6 +14,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/eventbroker/eventbroker/broker/admin"
 	"github.com/eventbroker/eventbroker/broker/internal/address/addresstest"
 )
 
@@ -43,6 +45,15 @@ func linesWithAddress(cmd *cobra.Command, values map[string]string) (lines [][]s
 		lines = append(lines, slices.Concat(right, words))
 	})
 	return lines
+}
+
+// isRecordText reports whether the line has the address in the place of an id, a payload, a key or a reason.
+func isRecordText(cmd *cobra.Command, line []string) bool {
+	i := slices.Index(line, place)
+	if i > 0 && strings.HasPrefix(line[i-1], "--") {
+		return slices.Contains([]string{"--id", "--key", "--reason"}, line[i-1])
+	}
+	return i > 0 && slices.Contains([]string{"ID", "PAYLOAD"}, argumentName(cmd, i-1))
 }
 
 // assertNoSecret runs the line, and stops a command that serves as soon as it has printed its address.
@@ -92,6 +103,9 @@ func TestNoMessageRepeatsASecret(t *testing.T) {
 					turn++
 				}
 				for _, form := range some {
+					if isRecordText(cmd, line) && !strings.Contains(form, "nats:/") && !strings.Contains(form, "@"+closedPort) {
+						continue // it may be an id, such as an ordinary URL
+					}
 					assertNoSecret(t, line, form)
 					assertNoSecret(t, append([]string{"--json"}, line...), form)
 				}
@@ -144,4 +158,20 @@ func TestARecordKeepsAnAddressInItsText(t *testing.T) {
 	records := f.records("peek", f.home, "orders")
 	require.Len(t, records, 1)
 	assert.Equal(t, text, records[0].Payload)
+}
+
+func TestAnIDThatResemblesAnAddressIsShown(t *testing.T) {
+	f := newFixture(t, 1, "billing").withShortHome()
+	for _, id := range []string{
+		"user:123@eu", "https://example.com/@ann", "https://example.com/?mail=ann@example.com", "nginx:1.2@sha256:9abc",
+		"slot:14:00@room1", "ssh://git@example.com/a",
+	} {
+		ok(t, f.on("send", "about "+id, "--id", id, "--key="+id, "--delay", "1h")...)
+		var found admin.RecordStatus
+		require.NoError(t, json.Unmarshal([]byte(ok(t, "find", f.home, id, "--json")), &found))
+		assert.Equal(t, []string{id, id, "about " + id}, []string{found.ID, found.Record.Key, found.Record.Payload})
+		assert.Contains(t, run(t, f.on("send", "again", "--id", id)...).err, id)
+		assert.Contains(t, run(t, f.on("cancel", id)...).err, id)
+		assert.Contains(t, ok(t, f.on("find", id)...), "eventbroker cancel orders.db orders "+shellWord(id)+"\n")
+	}
 }

@@ -142,6 +142,10 @@ func (f *sendFlags) check(cmd *cobra.Command) error {
 	if cmd.Flags().Changed("partition") {
 		f.options.Partition = &f.partition
 	}
+	readsFields := f.idField != "" || f.keyField != "" // that validates the payload, too
+	if err := payloads.CheckOne(f.input.payload); err != nil && !f.input.isPlain && !readsFields {
+		return usageError{err}
+	}
 	return nil
 }
 

@@ -80,11 +80,11 @@ func TestSendFile_SendsNothingIfALineIsBad(t *testing.T) {
 		{"{\"id\": 1}\n{}\n", "--id-field id", "line 2: it lacks the field"},
 		{"{\"k\": 1}\n{}\n", "--key-field k", `line 2: it lacks the field "k" for --key-field`},
 		{"{\"k\": 1}\n{\"k\": null}\n", "--key-field k", `line 2: its field "k" must be a number, or a string`},
-		{"{\"k\": 1}\nann\n", "--key-field k", `not a JSON object, so it has no field "k" for --key-field`},
+		{"ann\nbob\n", "--key-field k", `not a JSON object, so it has no field "k" for --key-field`},
 		{"{\"k\": 1}\n", "--key-field k --id-field id", `line 1: it lacks the field "id" for --id-field`},
 		{"a\nb\n" + strings.Repeat("x", 1<<20), "--key k --wait 1h", "line 3: invalid argument"},
 		{"\xff\xfea\x00\n\x00b", "", "line 2: the text begins as UTF-16, but is damaged"},
-		{"", "--whole", "the file is empty"},
+		{"", "--whole", "the input is empty"},
 		{"a\n" + strings.Repeat("x", 1<<20+1), "", "line 2: it is longer"},
 	} {
 		r, sent := f.sendFile(c.content, strings.Fields(c.flags)...)

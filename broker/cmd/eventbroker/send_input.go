@@ -133,10 +133,8 @@ func (in *sendInput) readWhole(source io.Reader) (string, error) {
 		return string(payload), err
 	case in.lacksSource():
 		return "", errNoInput
-	case in.hasFile():
-		return "", errors.New("the file is empty")
 	}
-	return "", nil
+	return "", errors.New("the input is empty") // perhaps its producer has failed
 }
 
 // checkText refuses a part of the input that would become a record with broken characters.

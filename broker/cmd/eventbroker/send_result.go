@@ -135,7 +135,7 @@ func (a *app) sendFailed(result sendResult, f *sendFlags, failure *sendFailure, 
 	default:
 		progress += fmt.Sprintf(", and nothing from %s %d on.", unit, next)
 	}
-	if f.input.hasLines() && next > 1 {
+	if f.input.hasLines() && next > 1 && (next > f.input.fromLine || failure.last > 0) {
 		progress += fmt.Sprintf("\nTo continue with the same %ss, add --from-line %d", unit, next)
 		if result.Uncertain && !mayRepeat {
 			progress += fmt.Sprintf(", or %d if %s was sent", failure.last+1, it)

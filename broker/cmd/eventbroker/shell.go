@@ -23,7 +23,7 @@ func (a *app) commandLine(command string, h home, names []string, flags ...strin
 		words = slices.Concat(flags, []string{"--"}, args)
 	}
 	for i, word := range words {
-		words[i] = shellWord(address.HideWhole(word, word))
+		words[i] = shellWord(address.HideWhole(word, a.given...))
 	}
 	return "eventbroker " + command + " " + strings.Join(words, " ")
 }

@@ -80,7 +80,7 @@ func checkWords(cmd *cobra.Command, words []string) error {
 		name := argumentName(cmd, index)
 		mustExist := (index == 0 || name == "TOPIC" || name == "GROUP") && cmd.Name() != "create"
 		if index >= 0 && !mustExist {
-			return usagef("%.40q would be a separate %s; if you mean that, put it before the flag\n%w",
+			return usagef("%.40q would be a separate %s; if you mean that, put it before the flag, or after --\n%w",
 				use.Next[0], name, quoteAdvice(use))
 		}
 	}
@@ -105,4 +105,25 @@ func quoteAdvice(use cmdline.FlagUse) error {
 	//nolint:revive,staticcheck // a sentence for the user
 	return fmt.Errorf("If the value of --%s has spaces, put the whole value in quotes: --%[1]s %s", use.Flag.Name,
 		shellWord(whole))
+}
+
+// withoutRecordTexts returns the words of a parsed command line, except for the ids, keys and other texts of records.
+// Results must show these as they are, even if they resemble an address with a secret.
+func withoutRecordTexts(cmd *cobra.Command, words []string) []string {
+	var texts []string
+	args := cmd.Flags().Args()
+	for i, arg := range args {
+		isFindsID := cmd.Name() == "find" && i == len(args)-1 // its TOPIC is optional
+		if name := argumentName(cmd, i); name == "ID" || name == "PAYLOAD" || isFindsID {
+			texts = append(texts, arg)
+		}
+	}
+	for _, name := range []string{"id", "key", "reason"} {
+		if flag := cmd.Flag(name); flag != nil && flag.Changed {
+			texts = append(texts, flag.Value.String(), "--"+name+"="+flag.Value.String())
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(words), func(word string) bool {
+		return slices.Contains(texts, word) && !address.IsEvident(word)
+	})
 }

@@ -20,6 +20,7 @@ var (
 		`|(://|^[\w.%+=-]*:).*@` + // a login
 		`|@([\w.-]+:\d|\[|(localhost|\d+(\.\d+){3})([/,]|$))` + // a token
 		`|(://[^/]*|^[\w.%+=-]*(:.*)?)((\d\.\d+|localhost):\d|:\d{4,5}[/?])`) // a server
+	evident     = regexp.MustCompile(`(?i)` + nearScheme + `|@(\[[\w:.%]+]|[\w.-]+):\d+([/,?]|$)`)
 	mailAddress = regexp.MustCompile(`^[^/]*@[\w.-]+\.[A-Za-z]+$`) // also in an id such as welcome:ann@example.com
 
 	anyScheme     = regexp.MustCompile(`(?i)^[^:@?]*?(://|` + nearScheme + `)|^\s+`)
@@ -90,3 +91,7 @@ func quote(text string) string {
 func isAddress(text string) bool {
 	return mayHaveSecret.MatchString(text) && !mailAddress.MatchString(text) && !hasDrive(text)
 }
+
+// IsEvident reports whether a text is an address even where an id or a key belongs. It then has a scheme of NATS, or a
+// login before a host with a port. Ids such as user:17@eu only resemble an address.
+func IsEvident(text string) bool { return evident.MatchString(text) }

@@ -27,7 +27,7 @@ type readValue struct {
 var errEmpty = errors.New("is empty; give it a value, or leave it out")
 
 func (v *readValue) Set(text string) (err error) {
-	if text == "" { // probably a variable of the shell that is not set
+	if strings.TrimSpace(text) == "" { // probably a variable of the shell that is not set
 		return errEmpty
 	}
 	if v.read != nil {

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"encoding/json/jsontext"
 	"errors"
+	"fmt"
 	"io"
 	"regexp"
 	"strings"
@@ -28,6 +29,20 @@ func isJSON(line []byte) bool { return jsontext.Value(line).IsValid(lenient...) 
 func beginsArray(line []byte) bool {
 	_, err := newDecoder(bytes.NewReader(line)).ReadValue()
 	return errors.Is(err, io.ErrUnexpectedEOF) || isJSON(line) || arrayStart.Match(line)
+}
+
+// brokenObject matches the beginning of an object, also if a shell has removed the quotes of its first name.
+var brokenObject = regexp.MustCompile(`^\s*\{\s*(["“]|\w+\s*:)`)
+
+// CheckOne refuses a single payload that is meant as a JSON object, but is malformed.
+func CheckOne(payload string) error {
+	if !brokenObject.MatchString(payload) || isJSON([]byte(payload)) {
+		return nil
+	}
+	m := FindMistake(payload)
+	return fmt.Errorf("PAYLOAD is not valid JSON: at line %d, column %d, %s\n"+
+		"Is a variable empty, or has the shell removed quotes? To send it as it is, add %s", m.Line, m.Column, m.Cause,
+		plainFlag)
 }
 
 // A Mistake is the first place at which a text is not JSON.

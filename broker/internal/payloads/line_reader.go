@@ -26,19 +26,15 @@ func (r *lineReader) read(use func(string, Position) error) (at Position, _ erro
 		if errors.Is(err, io.EOF) {
 			return at, nil
 		}
-		trimmed := bytes.TrimLeft(payload, blanks)
 		switch {
 		case err != nil:
-		case len(trimmed) == 0:
+		case len(bytes.TrimLeft(payload, blanks)) == 0:
 			if at.Number >= r.From {
 				at.Blank++
 			}
 			continue
-		case r.shape == values, r.shape == jsonLog && trimmed[0] == '{':
-			if !isJSON(payload) {
-				r.shape = values // otherwise a part of a damaged value could pass as text
-				payload, err = r.readValue(payload)
-			}
+		case r.shape == values && !isJSON(payload):
+			payload, err = r.readValue(payload)
 		case r.shape == rows && endsInsideCell(payload):
 			err = skippable{tableError("this row has a line break in a cell", 0)}
 		}
@@ -78,7 +74,7 @@ func (r *lineReader) next() (line []byte, err error) {
 		return nil, skippable{LengthError(r.MaxPayload)}
 	case err != nil && !isLast:
 		return nil, err
-	case r.IsText || r.shape >= jsonLog:
+	case r.IsText || r.shape == values:
 		return bytes.TrimSuffix(line, []byte(ctrlZ)), nil
 	}
 	return line, nil

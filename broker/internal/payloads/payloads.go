@@ -37,7 +37,10 @@ func (e LengthError) Error() string {
 	return "it is longer than the broker's max_payload of " + figure.Count(int(e), "byte")
 }
 
-const plainAdvice = "To send each line as it is, add --header content-type=text/plain"
+const (
+	plainFlag   = "--header content-type=text/plain"
+	plainAdvice = "To send each line as it is, add " + plainFlag
+)
 
 // Options describe an input.
 type Options struct {
@@ -82,10 +85,9 @@ func (o Options) hasExtension(extensions ...string) bool {
 type shape int
 
 const (
-	text    shape = iota
-	rows          // text that may be a table without a title row
-	jsonLog       // JSON objects, perhaps between lines of text, as in a log with a stack trace
-	values        // JSON values only
+	text   shape = iota
+	rows         // text that may be a table without a title row
+	values       // JSON values
 	array
 )
 
@@ -119,10 +121,8 @@ func (o Options) findShape(h *head) (shape, Position, error) {
 			err = nil
 		}
 		return array, at, err
-	case isNamedJSON:
+	case isNamedJSON || objectStart.Match(first):
 		return values, at, nil
-	case objectStart.Match(first):
-		return jsonLog, at, nil
 	}
 	if line, err := o.checkText(o.firstLines(h)); err != nil {
 		return text, Position{Number: line}, err

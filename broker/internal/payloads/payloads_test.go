@@ -39,7 +39,6 @@ func TestJSONAsPeopleSaveIt(t *testing.T) {
 		`["a b", 7, null, [1, 2]]`:                      {`1 "a b"`, "2 7", "3 null", "4 [1,2]"},
 		"[1, 2]\n\n[3, 4]":                              {"1 [1, 2]", "3 [3, 4]"},
 		"[]\n":                                          nil,
-		second + "\npanic: oops\n" + second:             {"1 " + second, "2 panic: oops", "3 " + second},
 	} {
 		for name, content := range textfiletest.Copies(text) {
 			for _, source := range []io.Reader{
@@ -78,6 +77,10 @@ func TestMalformedJSONIsNoPayload(t *testing.T) {
 		{"", "[\n 1\n]\n[\n 2\n]", 0, 2, "the array ends in line 3, but more text follows"},
 		{"", "```json\n{\"n\": 1}\n```", 0, 1, "text stands before it"},
 		{"", "// orders\n{\"n\": 1}", 0, 1, "text stands before it"},
+		{"", "Orders of March\n{\"n\": 1}\n{\"n\": 2}\n2 rows", 0, 1, "text stands before it"},
+		{"", ":2,\"to\":\"bob\"}\n{\"n\": 3}\n", 0, 1, "text stands before it"},
+		{"", "{}\n\"id\":2}\n{}\n", 1, 2, "at line 2, column 5"},
+		{"", "{}\n(1 row)\n", 1, 2, "at line 2, column 1"},
 		{"", "Orders:\n\n{\n  \"n\": 1\n}", 0, 3, "text stands before it"},
 	} {
 		for name, content := range textfiletest.Copies(c.text) {
@@ -160,7 +163,8 @@ func TestTextIsSentLineByLine(t *testing.T) {
 		"[2026-01-02 10:00:00] started",
 		"{name} has ordered\n{'n': 1}",
 		"2026-01-02 10:00:00,123 INFO started\n2026-01-02 10:00:01,456 WARN slow",
-		"started\n" + `{"n":1,"to":"ann"}` + "\n" + `{"n":2,"to":"bob"}`,
+		"got an order\n" + `{"n":1,"to":"ann"}` + "\nbilled it",
+		"ann@example.com,bob@example.com\ncy@example.com,di@example.com",
 		`INFO got {"n":1,"to":"ann"}` + "\n" + `WARN lost {"n":2,"to":"bob"}`,
 		`10.0.0.7 - - [02/Jan/2026:10:00:00 +0000] "GET /?a=1,2" 200 "Mozilla/5.0 (X11; Linux) (KHTML, like)"`,
 		"INFO\tstarted\nINFO\tready",

@@ -19,11 +19,11 @@ var (
 	openCell      = regexp.MustCompile(`(^|[,;\t])"([^"]|"")*$`)
 	numberCell    = regexp.MustCompile(`^\s*[-+]?\d[\d.,:/-]*\s*$`)
 	yearCell      = regexp.MustCompile(`^(19|20)\d\d(-\d\d){0,2}$`)
-	// notTitle matches a value, a setting, a time, JSON or a sentence.
-	notTitle = regexp.MustCompile(`^[-+]?\d[\d.,:/-]*(\s|$)|=|\d:\d|[{}]|(\S+\s+){8}`)
+	// notTitle matches a value, a setting, a mail address, a time, JSON or a sentence.
+	notTitle = regexp.MustCompile(`^[-+]?\d[\d.,:/-]*(\s|$)|[=@]|\d:\d|[{}]|(\S+\s+){8}`)
 
-	// lateJSON matches an indented value, an array of objects, and JSON Lines after a comment or a fence of Markdown.
-	lateJSON = regexp.MustCompile(`(?m)^(\{\n\s+"|\[\n\s*[{"]|\[\{")|\A\s*((#|//|\x60{3}).*\n+)+\{"`)
+	// lateJSON matches an indented value, an array of objects, and JSON Lines after a title, a comment or half a line.
+	lateJSON = regexp.MustCompile(`(?m)^(\{\n\s+"|\[\n\s*[{"]|\[\{")|\A\s*(.+\n+){1,3}\{".*(\n\{"|\n\x60{3}|\n*\z)`)
 )
 
 // checkText refuses the first lines of an input if they are no records. It returns the line that shows the cause.

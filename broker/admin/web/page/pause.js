@@ -40,7 +40,7 @@ const positionIn = (scope, { partition, offset }) => ({ ...scope, partition: Str
 
 /**
  * retryButton returns a button if the record is in a back-off.
- * @type {(scope: Query, record: BrokerRecord) => Leaf}
+ * @type {(scope: Query, record: RecordOutline) => Leaf}
  */
 function retryButton(scope, record) {
   const position = positionIn(scope, record);
