@@ -3,6 +3,7 @@ package file
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io/fs"
 	"time"
 
@@ -20,15 +21,24 @@ type Instant struct {
 	Time     time.Time // zero for a backup
 	Clients  int       // the connections that were open, and had made a change
 
-	local    *localState
-	info     fs.FileInfo // describes the file; nil if the state comes from NewInstant
-	salvaged *closedFile // nil unless the state comes from Salvage
+	// MustStayCurrent makes CheckSource fail if the file may have later calls than this state.
+	MustStayCurrent bool
+
+	local      *localState
+	info       fs.FileInfo // describes the file; nil if the state comes from NewInstant
+	salvaged   *closedFile // nil unless the state comes from Salvage
+	isOutdated func() bool // nil unless the state comes from ReadInstant
 }
 
-// CheckSource fails with [broker.ErrInUse] if a process has opened the file of a salvage meanwhile.
+// CheckSource fails with [broker.ErrInUse] if a process has opened the file of a salvage meanwhile, or as
+// MustStayCurrent says.
 func (i *Instant) CheckSource() error {
-	if i.salvaged != nil && i.salvaged.isDisturbed() {
+	switch {
+	case i.salvaged != nil && i.salvaged.isDisturbed():
 		return stillOpenError(i.salvaged.store.path)
+	case i.MustStayCurrent && i.isOutdated != nil && i.isOutdated():
+		return fmt.Errorf("%w: the source has changed during the copy, and the target would lack the later calls; "+
+			"stop all programs that use it", broker.ErrInUse)
 	}
 	return nil
 }
@@ -67,6 +77,7 @@ func ReadInstant(path string, o Options, read remote.Meter, use func(*Instant) e
 		local.dropExpired()
 		i := local.instant(f.info)
 		i.Time = time.Now()
+		i.isOutdated = f.isDisturbed
 		return use(i)
 	})
 	if !errors.Is(err, errBusy) {
@@ -79,10 +90,15 @@ func ReadInstant(path string, o Options, read remote.Meter, use func(*Instant) e
 	defer func() { _ = c.Close(context.Background()) }() // it only reads
 	defer c.users.Done()
 	now := time.Now()
+	epoch, end := c.shared.position() // at the latest where the snapshot is
 	return c.withSnapshot(c.store.metered(read), func(local *localState, sessions int) error {
 		i := local.instant(c.info)
 		i.Time = now
 		i.Clients = sessions
+		i.isOutdated = func() bool {
+			lastEpoch, lastEnd := c.shared.position()
+			return lastEpoch != epoch || lastEnd != end
+		}
 		return use(i)
 	})
 }

@@ -45,7 +45,7 @@ type header struct {
 	Epoch epoch
 	End   int64 // a position in the journal of Epoch
 
-	IsBackup bool // the file is a backup, and nothing has changed it
+	IsBackup bool // the file is a backup, unless its journal goes beyond End
 }
 
 // writeHeader writes the copy 0 or 1.

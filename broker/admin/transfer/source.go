@@ -36,6 +36,7 @@ func (s *source) brokers() map[string]*remote.ExistingBroker {
 func (j *job) readFile(use func(*source) error) (err error) {
 	useInstant := func(i *file.Instant) error {
 		j.summary.Clients = i.Clients
+		i.MustStayCurrent = j.options.MustBeUnused
 		return use(&source{
 			time:     i.Time,
 			size:     i.Size,

@@ -40,8 +40,8 @@ type Options struct {
 	Logger *slog.Logger
 	// Progress is called often, one call at a time, and must not block. The default is nil.
 	Progress func(Progress)
-	// MustBeUnused makes the work fail with [broker.ErrInUse] if the source has [Summary.Clients], because the target
-	// would lack their later calls. The default is false.
+	// MustBeUnused makes the work fail with [broker.ErrInUse] if the source has [Summary.Clients], or if its file
+	// changes during the work, because the target would lack the later calls. The default is false.
 	MustBeUnused bool
 }
 

@@ -233,6 +233,29 @@ func TestCopy_CountsTheHistoryForNoLimit(t *testing.T) {
 	}
 }
 
+// MV-03. The sender connects before the copy, or only during it.
+func TestCopy_RefusesASourceThatChangesMeanwhile(t *testing.T) {
+	for _, isOpen := range []bool{false, true} {
+		source, b := create(t, file.Options{})
+		must(b.Create("t", 1))
+		require.NoError(t, b.Close())
+		open := sync.OnceValue(func() *event.Broker { return must(file.Open(source.Path, file.Options{})) })
+		if isOpen {
+			open()
+		}
+		send := sync.OnceFunc(func() { must(open().Send(t.Context(), "t", "late", event.SendOptions{})) })
+		to := newFile(t)
+		_, err := Copy(t.Context(), source, to, Changes{}, Options{MustBeUnused: true, Progress: func(p Progress) {
+			if p.Step == Writing {
+				send()
+			}
+		}})
+		require.ErrorIs(t, err, broker.ErrInUse, isOpen)
+		assert.Empty(t, filesOf(to))
+		require.NoError(t, open().Close())
+	}
+}
+
 // MV-03
 func TestCopy_NeverOverwritesABroker(t *testing.T) {
 	source := usedFile(t)
