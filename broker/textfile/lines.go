@@ -89,7 +89,7 @@ func (l *Lines) split(data []byte, atEOF bool) (advance int, token []byte, _ err
 	if l.end == '\r' && bytes.HasPrefix(data, []byte("\n")) {
 		start = 1
 	}
-	l.searched = max(l.searched, start)
+	l.searched = min(max(l.searched, start), len(data)) // after the end, the scanner has dropped the last LF
 	switch end := l.findEnd(data); {
 	case end >= 0:
 		advance, token, l.end = end+1, data[start:end], data[end]

@@ -167,5 +167,5 @@ func TestSend_TakesWhatResemblesAMistake(t *testing.T) {
 		assert.Zero(t, r.code, args)
 		assert.Empty(t, r.err, args)
 	}
-	assert.Equal(t, []string{"{name} has ordered", "{id:7}", "Smith", "a", "b", "c"}, f.payloads())
+	assert.Equal(t, []string{"{name} has ordered", "{id:7}", "Smith", "a", "b", "c"}, f.payloads("--limit", "0"))
 }

@@ -36,12 +36,14 @@ func withoutSecrets(text string) string {
 		return anyScheme.FindString(text) + hidden
 	}
 	list := strings.Split(text, ",")
+	later, lastAt := text, strings.LastIndex(text, "@")
 	for i, server := range list {
+		_, later, _ = strings.Cut(later, ",")
+		hasLaterAt := lastAt >= len(text)-len(later)
 		scheme := anyScheme.FindString(server)
 		at := strings.LastIndex(server, "@")
 		parts := serverPattern.FindStringSubmatch(server[max(at+1, len(scheme)):])
-		later := strings.Join(list[i+1:], ",")
-		if parts == nil || (at < 0 && strings.Contains(later, "@")) { // perhaps half of a password with a comma
+		if parts == nil || (at < 0 && hasLaterAt) { // perhaps half of a password with a comma
 			list[i] = scheme + hidden
 			continue
 		}

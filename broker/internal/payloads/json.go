@@ -14,7 +14,7 @@ import (
 
 var (
 	// These match what is meant as JSON, even if it is malformed. Lines of text also begin with {name} or [12:00].
-	objectStart = regexp.MustCompile(`^\{\s*(["“}]|$)`)
+	objectStart = regexp.MustCompile(`^\{(\s*["“}]|[^}]*$)`)
 	arrayStart  = regexp.MustCompile(`^\[\s*(\{|"[^"]*"\s*,|-?[\d.]+,\s|\[\s*[-\d"{])`)
 
 	// lenient leaves repeated names to the record's reader, and invalid UTF-8 to the caller, who can name the cause.

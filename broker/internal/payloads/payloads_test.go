@@ -80,6 +80,7 @@ func TestMalformedJSONIsNoPayload(t *testing.T) {
 		{"", "Orders of March\n{\"n\": 1}\n{\"n\": 2}\n2 rows", 0, 1, "text stands before it"},
 		{"", ":2,\"to\":\"bob\"}\n{\"n\": 3}\n", 0, 1, "text stands before it"},
 		{"", "{}\n\"id\":2}\n{}\n", 1, 2, "at line 2, column 5"},
+		{"", "{'a': 1,\n 'b': 2}", 0, 1, "at line 1, column 2"},
 		{"", "{}\n(1 row)\n", 1, 2, "at line 2, column 1"},
 		{"", "Orders:\n\n{\n  \"n\": 1\n}", 0, 3, "text stands before it"},
 	} {
@@ -102,6 +103,7 @@ func TestFrom(t *testing.T) {
 		{nested, 7, []string{"7 {}"}},
 		{nested, 3, []string{"7 {}"}},
 		{"{}\n{\"cut\": \n{}\n", 3, []string{"3 {}"}},
+		{"{}\r\n{\"cut\":\r\n", 3, nil},
 		{"{}\n{\"cut\n{}\n", 3, []string{"3 {}"}},
 		{`["` + strings.Repeat("x", 200) + `", 2, 3]`, 2, []string{"2 2", "3 3"}},
 	} {
