@@ -34,6 +34,8 @@ type GroupRecordStatus struct {
 	Delivery int64             `json:"delivery,omitempty"`
 	WaitsFor event.WaitCause   `json:"waits_for,omitempty"`
 	Head     *Head             `json:"head,omitempty"`
+	// Offset is where the group has a record that is running or retrying. After a salvage, the log has another offset.
+	Offset *int64 `json:"offset,omitempty"`
 	// Text explains the state, unless that speaks for itself. It may contain the id and the reason of the head.
 	Text string `json:"text,omitempty"`
 }
@@ -109,6 +111,12 @@ func NewRecordStatus(id string, found event.RecordStatus, t *Topic, limit int) R
 		}
 		if h := g.Head; h != nil {
 			inGroup.Head = &Head{h.Offset, h.ID, h.Attempt, h.Reason, h.Member, optional(h.Since), optional(h.RestsUntil)}
+		}
+		if g.State == event.StateRunning || g.State == event.StateRetrying {
+			inGroup.Offset = s.Offset
+			if g.Head != nil && g.Head.ID == id {
+				inGroup.Offset = &g.Head.Offset
+			}
 		}
 		var totals Group // stays empty if the group is newer than t
 		byName := func(other Group, name string) int { return cmp.Compare(other.Name, name) }

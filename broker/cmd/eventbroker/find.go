@@ -211,7 +211,7 @@ func (a *app) suggestForRecord(t *target, s *admin.RecordStatus, g *admin.GroupR
 	case g.State == event.StateDeadLetter:
 		return a.suggestForLetter(t.home, names, g.Delivery)
 	case g.State == event.StateRetrying:
-		place := positionFlags(*s.Partition, *s.Offset)
+		place := positionFlags(*s.Partition, *g.Offset)
 		return []suggestion{
 			{"try now", a.commandLine("retry", t.home, names, place...)},
 			{"reject", a.commandLine("reject", t.home, names, place...)},

@@ -95,6 +95,7 @@
  * @property {string} [reason]
  * @property {number} [delivery]
  * @property {string} [waits_for]
+ * @property {number} [offset]
  * @property {{offset: number, id?: string, rests_until?: string}} [head]
  * @property {string} [text]
  */

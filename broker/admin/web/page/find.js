@@ -42,9 +42,9 @@ function stateButtons(scope, { state, waits_for }, record) {
 /** @type {(found: RecordStatus, group: GroupRecordStatus) => HTMLElement} */
 function groupState({ topic, id, partition, offset }, group) {
   const { name, state, attempt, reason, delivery, waits_for, head, text } = group;
-  const record = partition !== null && offset !== null && { id, partition, offset, attempt, reason, delivery, rests_until: head?.rests_until };
+  const record = partition !== null && offset !== null && { id, partition, offset: group.offset ?? offset, attempt, reason, delivery, rests_until: head?.rests_until };
   const tab = state === "dead_letter" ? "letters" : state === "waiting" && ["pause", "worker"].includes(waits_for ?? "") ? "waiting" : "pending";
-  const blocker = head?.offset !== offset && head?.id !== id && head?.id;
+  const blocker = head?.id !== id && head?.id;
   return html(
     "li",
     { "data-key": name },

@@ -3,7 +3,7 @@
 const INTERVAL = 2000; // milliseconds from an answer to the next request
 const SLOW_INTERVAL = 10_000; // for a hidden tab, and for a search through all topics
 const TYPING_PAUSE = 250;
-const REST = 10; // after a request that reads all dead letters, routine refreshes wait this many times as long as it took
+const BACKOFF = 10; // after a request that reads all dead letters, routine refreshes wait this many times as long as it took
 
 const state = {
   /** @type {Overview | null} the last one that has arrived */
@@ -29,7 +29,7 @@ const currentRoute = () => Object.fromEntries(new URLSearchParams(location.hash.
 const groupOf = ({ topic, group }) => state.overview?.topics.find(({ name }) => name === topic)?.groups.find(({ name }) => name === group);
 
 /** @param {number} start */
-const restAfter = (start) => Date.now() + REST * (Date.now() - start);
+const dueAfter = (start) => Date.now() + BACKOFF * (Date.now() - start);
 
 /**
  * listQuery returns the request for the records of the current route, or null if it shows none.
@@ -115,7 +115,7 @@ async function load(turn, routine) {
   const list = await request("GET", query).catch(asRequestError);
   if (turn !== state.turn) return;
   state.list = list;
-  state.listDue = query.api === "search" ? start + SLOW_INTERVAL : isFiltered(query) ? restAfter(start) : 0;
+  state.listDue = query.api === "search" ? start + SLOW_INTERVAL : isFiltered(query) ? dueAfter(start) : 0;
   render();
 }
 

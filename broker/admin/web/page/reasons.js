@@ -50,7 +50,7 @@ const coveredBy = (scope) => (isFiltered(scope) ? tallyOf(scope)?.count : groupO
 
 /**
  * countReasons renews the counts that the page shows. A count reads all dead letters of a group, so one runs at a
- * time, and only if the group has changed. Routine refreshes also leave the broker a rest between two counts.
+ * time, and only if the group has changed. Routine refreshes also wait between two counts.
  * @param {boolean} routine
  */
 async function countReasons(routine) {
@@ -68,7 +68,7 @@ async function countReasons(routine) {
     const isCurrent = old?.version === version && start - old.time < COUNT_LIFE && !(old.answer instanceof RequestError);
     if (isCurrent || (old && routine && start < old.due)) continue;
     const answer = await request("GET", { api: "reasons", ...scope }).catch(asRequestError);
-    counts.set(key, { answer, version, total: group.dead_letters, time: Date.now(), due: restAfter(start) });
+    counts.set(key, { answer, version, total: group.dead_letters, time: Date.now(), due: dueAfter(start) });
     render();
   }
   counting = false;

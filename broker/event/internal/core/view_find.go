@@ -183,8 +183,10 @@ func (v GroupView) FindRenumbered(id string, record Found) (Found, bool) {
 	}
 	// The old offset is stored nowhere, so only the id can find the copy: among the redeliveries, in the window, or
 	// among the dead letters.
-	if held := g.deliveries.redeliveredIDs.held[stored.HashID(id)]; len(held) > 0 {
-		return Found{Position: held[0], key: record.key}, true
+	for _, held := range g.deliveries.redeliveredIDs.held[stored.HashID(id)] {
+		if held.Partition == record.Partition { // otherwise it is an earlier record with the same id
+			return at(held.Offset), true
+		}
 	}
 	w := g.window(record.Partition)
 	for _, e := range w.entries {

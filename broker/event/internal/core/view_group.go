@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"iter"
 	"math/bits"
-	"slices"
 	"sort"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
@@ -201,7 +200,13 @@ func (p *Pending) ComparePosition(other *Pending) int {
 // CompareProgress orders the copies of one record: a copy in flight comes first, and then a copy that has failed.
 func (p *Pending) CompareProgress(other *Pending) int {
 	rank := func(p *Pending) int {
-		return slices.Index([]bool{p.Member != "", p.Failures > 0, true}, true)
+		switch {
+		case p.Member != "":
+			return 0
+		case p.Failures > 0:
+			return 1
+		}
+		return 2
 	}
 	return cmp.Or(rank(p)-rank(other), p.ComparePosition(other))
 }

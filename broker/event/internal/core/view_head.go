@@ -1,8 +1,6 @@
 package core
 
 import (
-	"slices"
-
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
@@ -21,19 +19,24 @@ func (v GroupView) Head(record *base.ConsumerRecord) *Pending {
 		return new(v.pendingOf(record.Partition, isRedelivery))
 	}
 	w := g.window(record.Partition)
-	entries := w.entriesAt(record.Offset) // a record without a key may be there several times
+	pendingOf := func(e *entry) *Pending {
+		var p Pending
+		p.setEntry(e)
+		return &p
+	}
+	var head *Pending
 	if key := stored.RecordOf(&base.ConsumerRecord{Attributes: record.Attributes}).KeyHash(); key != 0 {
-		entries = filter([]*entry{w.heads[key]}, func(e *entry) bool { return e != nil })
+		if e := w.heads[key]; e != nil {
+			head = pendingOf(e)
+		}
+		return head
 	}
-	var heads []*Pending
-	for _, e := range entries {
-		heads = append(heads, new(Pending))
-		heads[len(heads)-1].setEntry(e)
+	for _, e := range w.entriesAt(record.Offset) { // a record without a key may be there several times
+		if p := pendingOf(e); head == nil || p.CompareProgress(head) < 0 {
+			head = p
+		}
 	}
-	if len(heads) == 0 {
-		return nil
-	}
-	return slices.MinFunc(heads, (*Pending).CompareProgress)
+	return head
 }
 
 // WaitsFor returns what an unsettled record that is not in flight waits for (EX-64). head may be nil.

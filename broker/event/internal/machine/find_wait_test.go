@@ -9,6 +9,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // fileWithEachKind returns a file in whose blocks each kind of record is, with the kind as its id. Only the group has
@@ -76,4 +77,24 @@ func TestFind_ExplainsDamage(t *testing.T) {
 	f.damaged = "payload again"
 	f.take()
 	assert.Equal(t, base.WaitSalvage, f.find("unread").Groups[0].WaitsFor, "the partition is in quarantine")
+}
+
+// EX-55, MV-06. After the salvage, the group "g" cannot tell how the second record with the id has ended.
+func TestFind_MistakesNoRecordOfAnotherPartitionForARenumberedCopy(t *testing.T) {
+	f := newFailingFile(t, &base.Rules{Order: base.ByKey})
+	f.call(protocol.Call{Op: "create_group", Group: "slow"}, nil)
+	send := func(partition int, id string) base.ConsumerRecord {
+		o := base.SendOptions{Partition: &partition, ID: id, Latest: true}
+		f.call(protocol.Call{Op: "send", Payload: "payload " + id, Send: &o}, nil)
+		return f.take().Records[0]
+	}
+	earlier := send(1, "twice")
+	f.call(nextCall(0, base.Reject, earlier), nil)
+	for _, id := range []string{"twice", "lost"} {
+		f.call(nextCall(0, base.Ack, send(0, id)), nil)
+	}
+	f.call(protocol.Call{Op: "redeliver", Group: "g", Deliveries: []int64{earlier.Delivery}}, nil)
+	f.damaged = "payload lost"
+	f.machine.DropDamaged(&remote.Damage{})
+	assert.Equal(t, base.GroupRecordStatus{Name: "g", State: base.StateUnknown}, f.find("twice").Groups[0])
 }
