@@ -68,6 +68,9 @@ func checkOpen(path string, o Options, read remote.Meter, use func(*Instant) err
 func Salvage(path string, read remote.Meter, use func(*Instant) error) (damage remote.Damage, err error) {
 	err = readClosed(path, func(f *closedFile) (err error) {
 		damage, err = f.salvage(read, func(i *Instant) error {
+			if !f.store.isBackup() { // as in ReadInstant
+				i.local.dropExpired()
+			}
 			i.salvaged = f
 			return use(i)
 		})

@@ -63,9 +63,6 @@ func (s *salvage) runFor(use func(*Instant) error, info fs.FileInfo) error {
 	local.endSessions(closeFrame, time.Now(), false)
 	local.machine.DropDamaged(&s.damage)
 	local.raise()
-	if !s.header.IsBackup { // as in ReadInstant
-		local.dropExpired()
-	}
 	return use(local.instant(info))
 }
 

@@ -50,7 +50,7 @@ type Report struct {
 	Event   *Contents `json:"event"`
 	Message *Contents `json:"message"`
 	// Clients counts the connections that were using the cluster of a salvage. The target lacks their later calls.
-	Clients int `json:"clients"`
+	Clients int `json:"clients,omitempty"`
 	// Copies has the result of Check for each NATS server, if the cluster has several copies. Their faults are among
 	// Faults, too.
 	Copies []ServerCopy `json:"copies,omitempty"`

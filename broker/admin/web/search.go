@@ -27,9 +27,14 @@ func (h *Handler) find(_ context.Context, query url.Values) (any, error) {
 
 // A searchResult has the records with an id.
 type searchResult struct {
-	Search  string               `json:"search"`  // the id
-	Matches []admin.RecordStatus `json:"matches"` // at most pageSize
-	Others  []string             `json:"others"`  // the other topics that know the id
+	Search  string   `json:"search"`  // the id
+	Matches []match  `json:"matches"` // at most pageSize
+	Others  []string `json:"others"`  // the other topics that know the id
+}
+
+type match struct {
+	Topic  string             `json:"topic"`
+	Record admin.RecordStatus `json:"record"`
 }
 
 // search is find for all topics.
@@ -38,7 +43,7 @@ func (h *Handler) search(ctx context.Context, query url.Values) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	result := searchResult{Search: query.Get("id"), Matches: []admin.RecordStatus{}, Others: []string{}}
+	result := searchResult{Search: query.Get("id"), Matches: []match{}, Others: []string{}}
 	for found, err := range admin.Search(ctx, h.broker, latest.(overview).Topics, result.Search, maxText) {
 		switch {
 		case err != nil:
@@ -46,7 +51,7 @@ func (h *Handler) search(ctx context.Context, query url.Values) (any, error) {
 		case len(result.Matches) == pageSize:
 			result.Others = append(result.Others, found.Topic)
 		default:
-			result.Matches = append(result.Matches, found)
+			result.Matches = append(result.Matches, match{found.Topic, found})
 		}
 	}
 	return result, nil

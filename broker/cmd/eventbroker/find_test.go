@@ -2,6 +2,7 @@ package main
 
 import (
 	"encoding/json"
+	"os"
 	"regexp"
 	"strings"
 	"testing"
@@ -93,6 +94,21 @@ func TestFind_ShowsTheWholeRecord(t *testing.T) {
 	require.NoError(t, json.Unmarshal([]byte(ok(t, f.on("find", "a", "--json")...)), &found))
 	assert.Zero(t, strings.Compare(payload, found.Record.Payload))
 	assert.NotContains(t, run(t, f.on("send", "again", "--id", "a")...).err, "xxx", "a hint stays short")
+}
+
+// The manual quotes this output.
+func TestFind_Example(t *testing.T) {
+	want, err := os.ReadFile("testdata/find.txt")
+	require.NoError(t, err)
+	f := newFixture(t, 1).withShortHome()
+	ok(t, f.on("create", "billing", "--order", "key")...)
+	for _, id := range []string{"order-16", "order-17"} {
+		_, err := f.Send(t.Context(), "orders", `{"item": "book"}`, event.SendOptions{ID: id, Key: "ann", Time: f.then})
+		require.NoError(t, err)
+	}
+	f.take("billing")
+	sent := f.then.UTC().Format(time.RFC3339)
+	assert.Equal(t, strings.Replace(string(want), "TIME", sent, 1), ok(t, "find", f.home, "order-17"))
 }
 
 func TestFind_SaysWhyARecordIsLate(t *testing.T) {

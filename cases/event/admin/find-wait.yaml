@@ -190,3 +190,18 @@ cases:
       - {call: [find, t, b], returns: {groups: [{state: waiting, waits_for: backoff, head: {offset: 1, id: b, attempt: 1, reason: "", member: "", since: 0, rests_until: 9000000001000}}]}}
       - {call: [settle_with, t, g, m, [0, 1, ack, 0], "", 10], returns: 1}
       - {call: [find, t, c], returns: {groups: [{state: waiting, waits_for: turn, head: null}]}}
+
+  - id: find-keeps-the-bytes-and-the-position
+    spec: [EX-64, OP-01]
+    why: the record is binary, and neither it nor its head is at the start
+    new: [9, {binary: true}]
+    steps:
+      - {call: [create, t, 3], returns: true}
+      - {call: [join, t, g, m], returns: [0, 1, 2]}
+      - {for: i, from: 0, to: 2, each: [{call: [publish, t, 2, v], returns: $(i)}]}
+      - {call: [seek, t, g, 2, 2], returns: true}
+      - {call: [send, t, {hex: ff00}, {time: 5, key: {hex: fe}, headers: [[b, {hex: "80"}]], id: a, partition: 2}], returns: {partition: 2, offset: 3}}
+      - call: [find, t, a]
+        returns:
+          record: {topic: t, partition: 2, offset: 3, payload: {hex: ff00}, attempt: 0, delivery: 0, attributes: {time: 5, key: {hex: fe}, headers: [[b, {hex: "80"}]], id: a}}
+          groups: [{waits_for: partition, head: {offset: 2, id: "", attempt: 1, reason: "", member: "", since: 0, rests_until: 0}}]

@@ -107,6 +107,24 @@ cases:
             delivery: 0
             attributes: {time: 5, key: "", headers: [{for: i, from: 0, to: 256, each: [[h, v$(i)]]}]}
 
+  - id: long-list-of-headers-of-a-found-record
+    spec: [EX-64, EX-15]
+    why: find returns all headers of a record
+    new: [1, {max_payload: 16384}]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [send, t, x, {time: 5, id: a, headers: [{for: i, from: 0, to: 256, each: [[h, v$(i)]]}]}], returns: {partition: 0, offset: 0}}
+      - call: [find, t, a]
+        returns:
+          record:
+            topic: t
+            partition: 0
+            offset: 0
+            payload: x
+            attempt: 0
+            delivery: 0
+            attributes: {time: 5, key: "", id: a, headers: [{for: i, from: 0, to: 256, each: [[h, v$(i)]]}]}
+
   - id: long-list-of-headers-of-a-pending-record
     spec: [EX-30, EX-15]
     why: pending returns all headers of a record

@@ -124,7 +124,7 @@ func (l outputLister) listFileCommands() {
 		"dead-letters shop.db orders billing --count",
 		"backup shop.db shop.backup",
 		"restore shop.backup restored.db",
-		"copy shop.db copied.db --capacity 20",
+		"copy restored.db copied.db --capacity 20",
 		"redeliver shop.db orders billing --number 6",
 		"discard shop.db orders billing --all",
 		"send shop.db mails first --key k",

@@ -28,11 +28,8 @@ func (l outputLister) listClusterSalvage() {
 	l.startUntil(`INFO (ready)`, program, "replica", "--server", l.servers.URL(), "--name", "mails")
 	cluster := l.servers.URL() + "/mails"
 	l.command("copy limited.db", cluster)
-	if l.tree != todaysTree(l.t) { // 0.6.0 has the key clients only for a cluster in use, which this version refuses
-		l.startUntil(`(/metrics)`, program, "metrics", cluster, "--json", "--timeout=2m", "--listen=127.0.0.1:0")
-	}
 	l.command("check", cluster)
 	l.command("salvage", cluster, "mails.db")
 	require.Contains(l.t, l.api["eventbroker check"], "exit code 0", l.tree.name)
-	require.Contains(l.t, l.api, "eventbroker salvage .clients", l.tree.name)
+	require.Contains(l.t, l.api["eventbroker salvage"], "exit code 0", l.tree.name)
 }

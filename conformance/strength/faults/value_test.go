@@ -16,7 +16,7 @@ import (
 // unnoticeable maps regular expressions for faults to the reason why the model cannot show them.
 var unnoticeable = map[string]string{
 	// Constant or absent values.
-	`event (peek: result.\*|delayed: result.\*.record).(attempt|delivery) is (0|at most 1)`: "always 0",
+	`event (peek: result.\*|delayed: result.\*.record|find: result.record).(attempt|delivery) is (0|at most 1)`: "always 0",
 	`event (send for later .*: result|delayed: result.\*.record).offset is at most 1`:       "always -2",
 	`event send.*: result.*duplicate is true`:                                               "true or absent",
 	`event send.*: .*payload is left out`:                                                   "a case must give it",

@@ -104,7 +104,7 @@
 /** @typedef {{time: string, title: string, read_only: boolean, topics: Topic[], problems: Problem[]}} Overview */
 /** @typedef {{records: BrokerRecord[], next: string}} List */
 /** @typedef {{count: number, distinct: number, reasons: {reason: string, count: number}[]}} Tally of dead letters */
-/** @typedef {{search: string, matches: RecordStatus[], others: string[]}} SearchResult */
+/** @typedef {{search: string, matches: {topic: string, record: RecordStatus}[], others: string[]}} SearchResult */
 /** @typedef {Record<string, string | undefined>} Query */
 
 // The program gives up after 5 and 30 seconds, and says why. These limits are for a program that is silent.

@@ -120,8 +120,8 @@ function idMatches(route) {
   const links = others.map((topic) => [" ", findLink(topic, search, topic)]);
   return [
     others.length > 0 && html("p", { class: "others" }, `${plural(matches.length + others.length, "topic")} have this id. Not shown below:`, links),
-    matches.map((found) =>
-      html("section", { class: "list match", "data-key": found.topic }, html("h3", {}, "A record in ", findLink(found.topic, search, found.topic)), foundRecord(found)),
+    matches.map(({ topic, record }) =>
+      html("section", { class: "list match", "data-key": topic }, html("h3", {}, "A record in ", findLink(topic, search, topic)), foundRecord(record)),
     ),
   ];
 }

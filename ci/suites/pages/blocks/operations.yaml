@@ -18,6 +18,8 @@ broker/docs/cluster-operations.md:
 broker/docs/command.md:
   - starts: 4 problems
     source: broker/cmd/eventbroker/testdata/status.txt
+  - starts: Topic orders
+    source: broker/cmd/eventbroker/testdata/find.txt
   - starts: page, err := web.NewHandler
     wrap: page.go
     prints: 200 text/html; charset=utf-8
