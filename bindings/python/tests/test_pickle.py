@@ -29,7 +29,10 @@ RELEASES = [
 
 # DeadLetter has more fields than in this release.
 LONGER_REPRS = {("cb97c13", "eventbroker.DeadLetter"), ("cb97c13", "eventbroker.Letter")}
-FORMER_TUPLES = {"eventbroker.GroupStatus", "eventbroker.PendingRecord", "eventbroker.TopicStatus"}
+GROWN = {
+    f"eventbroker.{name}"
+    for name in ("GroupRecordStatus", "GroupStatus", "PendingRecord", "RecordStatus", "TopicStatus")
+}
 
 
 @pytest.mark.parametrize("release", RELEASES)
@@ -49,7 +52,7 @@ def test_values_of_a_release_load(release: str) -> None:
         assert kind is pkgutil.resolve_name(current)
         assert f"{kind.__module__}.{kind.__qualname__}" == current
         assert {field: repr(getattr(value, field)) for field in attributes} == attributes
-        if name in FORMER_TUPLES:  # the fields that the release lacked have their defaults
+        if name in GROWN:  # the fields that the release lacked have their defaults
             assert repr(value).startswith(shown.removesuffix(")"))
         else:
             assert repr(value) == shown or (release, name) in LONGER_REPRS
