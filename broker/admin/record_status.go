@@ -93,7 +93,8 @@ func (t *Topic) mayKnowIDs() bool {
 
 // NewRecordStatus converts what [event.Broker.Find] has found in the topic. limit is as for [NewRecord].
 func NewRecordStatus(id string, found event.RecordStatus, t *Topic, limit int) RecordStatus {
-	s := RecordStatus{ID: id, Topic: t.Name, State: found.State, Due: optional(found.Due), Groups: []GroupRecordStatus{}}
+	s := RecordStatus{ID: id, Topic: t.Name, State: found.State, Due: optional(found.Due)}
+	s.Groups = []GroupRecordStatus{}
 	if found.Partition >= 0 {
 		s.Partition = &found.Partition
 	}
@@ -106,18 +107,7 @@ func NewRecordStatus(id string, found event.RecordStatus, t *Topic, limit int) R
 	}
 	now := time.Now()
 	for _, g := range found.Groups {
-		inGroup := GroupRecordStatus{
-			Name: g.Name, State: g.State, Attempt: g.Attempt, Reason: g.Reason, Delivery: g.Delivery, WaitsFor: g.WaitsFor,
-		}
-		if h := g.Head; h != nil {
-			inGroup.Head = &Head{h.Offset, h.ID, h.Attempt, h.Reason, h.Member, optional(h.Since), optional(h.RestsUntil)}
-		}
-		if g.State == event.StateRunning || g.State == event.StateRetrying {
-			inGroup.Offset = s.Offset
-			if g.Head != nil && g.Head.ID == id {
-				inGroup.Offset = &g.Head.Offset
-			}
-		}
+		inGroup := s.newGroupStatus(&g)
 		var totals Group // stays empty if the group is newer than t
 		byName := func(other Group, name string) int { return cmp.Compare(other.Name, name) }
 		if i, exists := slices.BinarySearchFunc(t.Groups, g.Name, byName); exists {
@@ -128,6 +118,24 @@ func NewRecordStatus(id string, found event.RecordStatus, t *Topic, limit int) R
 	}
 	s.Text = s.explainAbsence(t)
 	return s
+}
+
+// newGroupStatus converts the state of the record in a group, and leaves Text empty.
+func (s *RecordStatus) newGroupStatus(g *event.GroupRecordStatus) GroupRecordStatus {
+	made := GroupRecordStatus{
+		Name: g.Name, State: g.State, Attempt: g.Attempt, Reason: g.Reason, Delivery: g.Delivery, WaitsFor: g.WaitsFor,
+	}
+	h := g.Head
+	if h != nil {
+		made.Head = &Head{h.Offset, h.ID, h.Attempt, h.Reason, h.Member, optional(h.Since), optional(h.RestsUntil)}
+	}
+	if g.State == event.StateRunning || g.State == event.StateRetrying {
+		made.Offset = s.Offset
+		if h != nil && h.ID == s.ID {
+			made.Offset = &h.Offset
+		}
+	}
+	return made
 }
 
 // IsLate reports whether the group was added too late for a settled record. Any other group that has dropped the record

@@ -82,8 +82,8 @@ func (a *app) findInAllTopics(ctx context.Context, t *target, id string) error {
 		a.report(found, "Topic %s:\n%s", t.topic, a.describeWhole(t, &found))
 	}
 	if t.topic == "" {
-		fmt.Fprintf(a.err, "No topic knows the id %q: it was never sent, or its record is settled and its id window is "+
-			"over. To see a topic's id window, name the topic before the id.\n", id)
+		fmt.Fprintf(a.err, "No topic knows the id %q: it was never sent, or its record is settled and its id window "+
+			"is over. To see a topic's id window, name the topic before the id.\n", id)
 	}
 	return nil
 }
@@ -99,7 +99,9 @@ func (a *app) describeWhole(t *target, s *admin.RecordStatus) string {
 		}
 		content := *s.Record
 		content.ID = "" // the first line has it
-		lines = slices.AppendSeq(lines, strings.FieldsFuncSeq(details(&content, now), func(r rune) bool { return r == '\n' }))
+		for line := range strings.Lines(details(&content, now)) {
+			lines = append(lines, strings.TrimSuffix(line, "\n"))
+		}
 	case s.Partition != nil:
 		lines = append(lines, "    "+s.Text)
 	case t.status.History.Records > 0:

@@ -126,8 +126,8 @@ func TestFind_SaysWhyARecordIsLate(t *testing.T) {
 	assert.Equal(t, "running\n    It has been in a handler of billing-1 for 3 h.\n"+
 		"    see more:  eventbroker status orders.db\n", why("first"))
 	f.sendJobs("other")
-	assert.Contains(t, why("other"), "It waits for a free worker. The group has 1 member, 3 unsettled records, and 1 in "+
-		"flight. A handler has run for 3 h, and may be stuck.\n")
+	assert.Contains(t, why("other"), "It waits for a free worker. The group has 1 member, 3 unsettled records, and "+
+		"1 in flight. A handler has run for 3 h, and may be stuck.\n")
 	const behind = `waiting
     It waits behind the record "first" at offset 0, which has the same key. That record `
 	const seeFirst = "\n    see more:  eventbroker find orders.db orders first\n"
@@ -161,7 +161,8 @@ func TestFind_SearchesAllTopics(t *testing.T) {
 	ok(t, "send", f.home, "mails", "hello", "--id", "a")
 	assert.Regexp(t, `(?s)^Topic mails:\n.*payload: +hello\n  sender: waiting\n.*Topic orders:\n.*  billing: waiting\n`,
 		ok(t, "find", f.home, "a"))
-	assert.Regexp(t, `^{"id":"a".*"topic":"mails".*\n{"id":"a".*"topic":"orders".*\n$`, ok(t, "find", f.home, "a", "--json"))
+	assert.Regexp(t, `^{"id":"a".*"topic":"mails".*\n{"id":"a".*"topic":"orders".*\n$`,
+		ok(t, "find", f.home, "a", "--json"))
 
 	none := run(t, "find", f.home, "b")
 	assert.Equal(t, result{err: none.err}, none)

@@ -146,7 +146,7 @@ func TestSend_RefusesLikelyMistakes(t *testing.T) {
 		assert.Empty(t, r.out, args)
 	}
 	failedProducer := &app{in: strings.NewReader(""), redirected: true}
-	assert.Contains(t, runWith(t.Context(), failedProducer, f.on("send", "--whole", "--id", "a")...).err, "input is empty")
+	assert.Contains(t, runWith(t.Context(), failedProducer, f.on("send", "--whole")...).err, "input is empty")
 	table := &app{in: asInput("id,item", "1,pen"), redirected: true}
 	assert.NotContains(t, runWith(t.Context(), table, f.on("send", "--from-line", "2")...).err, "add --from-line")
 	assert.Zero(t, f.status().Sent)

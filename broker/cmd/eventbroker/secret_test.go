@@ -103,8 +103,9 @@ func TestNoMessageRepeatsASecret(t *testing.T) {
 					turn++
 				}
 				for _, form := range some {
-					if isRecordText(cmd, line) && !strings.Contains(form, "nats:/") && !strings.Contains(form, "@"+closedPort) {
-						continue // it may be an id, such as an ordinary URL
+					mayBeID := !strings.Contains(form, "nats:/") && !strings.Contains(form, "@"+closedPort)
+					if mayBeID && isRecordText(cmd, line) { // such as an ordinary URL
+						continue
 					}
 					assertNoSecret(t, line, form)
 					assertNoSecret(t, append([]string{"--json"}, line...), form)

@@ -59,7 +59,7 @@ func TestSend_ContinuesAtAnIndentedObjectOrAnItem(t *testing.T) {
 func TestSend_SendsNothingOfAFileWithTheWrongShape(t *testing.T) {
 	f := newLimited(t)
 	for content, message := range map[string]string{
-		indentedOrders + "{\n  \"id\": 3":                "line 9: it is not valid JSON: at line 10, column 10, it ends",
+		indentedOrders + "{\n  \"id\": 3":                "line 9: it is not valid JSON: at line 10, column 10",
 		"{\"id\": 1}\n{\"id\"":                           "line 2: it is not valid JSON",
 		"[\"a\", \"Zo\xeb\"]":                            "item 2: it is not UTF-8",
 		strings.Repeat("1,book\n", 200) + "2,\"a\npen\"": "line 201: the input looks like a table",

@@ -78,7 +78,7 @@ func (t *target) describeGap(start event.Start) string {
 	case start == event.Oldest, start > event.StartAt(time.Now()):
 	case !slices.ContainsFunc(h.Oldest, func(offset int64) bool { return offset > 0 }):
 	case h.Records == 0:
-		return t.topic + " has no history (see eventbroker retain), so the records that all groups have settled are gone"
+		return t.topic + " has no history (see eventbroker retain), so records that all groups have settled are gone"
 	case time.UnixMilli(int64(start)).Before(h.Since):
 		return fmt.Sprintf("the history of %s begins at %s, and earlier records are gone", t.topic,
 			describeInstant(h.Since.Truncate(time.Second), time.Now()))

@@ -49,8 +49,8 @@ The live page has no TLS. From another machine, use an SSH tunnel or a proxy wit
 		ValidArgsFunction: a.complete,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if strings.HasPrefix(address, ":") { // a habit from other servers, or an empty variable
-				return usagef("--listen needs a host, because the page has no TLS; write 127.0.0.1%s for this machine, "+
-					"or 0.0.0.0%[1]s for other machines, too", address)
+				return usagef("--listen needs a host, because the page has no TLS; write 127.0.0.1%s for this "+
+					"machine, or 0.0.0.0%[1]s for other machines, too", address)
 			}
 			options.Token = cmp.Or(strings.TrimSpace(os.Getenv(tokenVariable)), rand.Text())
 			return a.withConnection(cmd.Context(), args[0], func(c *connection) error {

@@ -180,10 +180,11 @@ func (ids *idState) isKept(place stored.IDPlace) bool {
 
 // indexInBacklog returns the index of the record at the offset in the backlog of the entry, or -1.
 func (w *window) indexInBacklog(e *entry, offset int64) int {
-	if i, found := sort.Find(e.backlog.len(), func(i int) int { return int(offset - w.heldBackAt(e, i).Number) }); found {
-		return i
+	i, found := sort.Find(e.backlog.len(), func(i int) int { return int(offset - w.heldBackAt(e, i).Number) })
+	if !found {
+		return -1
 	}
-	return -1
+	return i
 }
 
 func (ids *idState) keyHint(record stored.Record) stored.KeyHint {

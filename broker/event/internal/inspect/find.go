@@ -107,8 +107,9 @@ func findRemembered(g core.GroupView, id string, record core.Found) (base.GroupR
 func findAt(g core.GroupView, id string, record core.Found) base.GroupRecordStatus {
 	at := record.Position
 	if copies := g.PendingAt(at); len(copies) > 0 {
-		status := base.GroupRecordStatus{State: base.StateRetrying, Attempt: copies[0].Failures + 1, Reason: copies[0].Reason}
-		if copies[0].Member != "" {
+		p := copies[0]
+		status := base.GroupRecordStatus{State: base.StateRetrying, Attempt: p.Failures + 1, Reason: p.Reason}
+		if p.Member != "" {
 			status.State = base.StateRunning
 		}
 		return status

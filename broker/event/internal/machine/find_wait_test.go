@@ -47,7 +47,8 @@ func (f *failingFile) find(id string) (status base.RecordStatus) {
 func TestFind_ReadsEachKindOfRecordFromItsBlock(t *testing.T) {
 	f := fileWithEachKind(t)
 	for id, want := range map[string]base.WaitCause{
-		"dead": "", "again": "turn", "last": "turn", "head": "handler", "behind": "key", "unread": "turn", "delayed": "delay",
+		"dead": "", "again": "turn", "last": "turn", "head": "handler", "behind": "key",
+		"unread": "turn", "delayed": "delay",
 	} {
 		found := f.find(id)
 		require.NotNil(t, found.Record, id)

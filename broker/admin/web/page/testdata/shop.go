@@ -266,7 +266,8 @@ func late() {
 		}
 	}
 	send("orders", "a pen", event.SendOptions{ID: "order-16", Key: "ann"})
-	o := event.SendOptions{ID: "order-17", Key: "ann", Time: ago(12), Headers: []event.Header{{Name: "from", Value: "app"}}}
+	o := event.SendOptions{ID: "order-17", Key: "ann", Time: ago(12)}
+	o.Headers = []event.Header{{Name: "from", Value: "app"}}
 	send("orders", "a book"+strings.Repeat(".", 1_000_000)+"the end", o)
 	take := func(group string, done ...event.Settlement) *event.ConsumerRecord {
 		return &must(b.NextAt("orders", group, "web-1", done, 1, ago(10))).Records[0]
