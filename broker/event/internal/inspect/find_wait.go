@@ -6,7 +6,6 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
-	"github.com/eventbroker/eventbroker/broker/event/internal/block"
 	"github.com/eventbroker/eventbroker/broker/event/internal/core"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
@@ -85,7 +84,7 @@ func unlessDamaged(read func()) {
 		defer remote.CatchBlockError(&err)
 		read()
 	}()
-	if !errors.Is(err, broker.ErrDamaged) {
-		block.Must(0, err)
+	if err != nil && !errors.Is(err, broker.ErrDamaged) {
+		panic(remote.BlockError{Err: err})
 	}
 }
