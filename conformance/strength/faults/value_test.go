@@ -17,9 +17,9 @@ import (
 var unnoticeable = map[string]string{
 	// Constant or absent values.
 	`event (peek: result.\*|delayed: result.\*.record|find: result.record).(attempt|delivery) is (0|at most 1)`: "always 0",
-	`event (send for later .*: result|delayed: result.\*.record).offset is at most 1`:       "always -2",
-	`event send.*: result.*duplicate is true`:                                               "true or absent",
-	`event send.*: .*payload is left out`:                                                   "a case must give it",
+	`event (send for later .*: result|delayed: result.\*.record).offset is at most 1`:                           "always -2",
+	`event send.*: result.*duplicate is true`:                                                                   "true or absent",
+	`event send.*: .*payload is left out`:                                                                       "a case must give it",
 
 	// Values that have no effect but a refusal.
 	`(event|message) new .*: (capacity_per_partition|max_attempts) is 0`:                          "0 is refused",
