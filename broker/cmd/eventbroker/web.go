@@ -62,7 +62,7 @@ The live page has no TLS. From another machine, use an SSH tunnel or a proxy wit
 	flags := cmd.Flags()
 	flags.StringVar(&address, "listen", "127.0.0.1:0", "listen on this `HOST:PORT`; port 0 is any free port")
 	flags.BoolVar(&options.ReadOnly, "read-only", false, "forbid all changes")
-	flags.StringSliceVar(&options.Hosts, "host", nil, "also answer browsers that ask for this `NAME`")
+	flags.StringSliceVar(&options.Hosts, "host", nil, "also answer browsers that ask for this `NAME`; may be repeated")
 	flags.StringVar(&metricsAddress, "metrics-listen", "", "serve /metrics and /healthz on this `HOST:PORT` instead")
 	return cmd
 }
