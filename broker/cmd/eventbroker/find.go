@@ -52,9 +52,10 @@ escapes, and a record that is not UTF-8 in base64.`,
 				if t.topic == "" {
 					return a.findInAllTopics(cmd.Context(), t, id)
 				}
-				found, err := admin.Find(t.Broker, t.topic, id)
+				found, err := t.Find(t.topic, id)
 				if err == nil {
-					a.report(found, "%s", a.describeWhole(t, &found))
+					s := admin.NewRecordStatus(id, found, new(admin.NewTopic(t.topic, t.status)), 0)
+					a.report(s, "%s", a.describeWhole(t, &s))
 				}
 				return err
 			})

@@ -98,8 +98,6 @@ func (a *app) withDeadLetters(
 	cmd.ValidArgsFunction = a.complete
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		switch takesAll := len(*named) == 0 && *reason == ""; {
-		case flags.Changed("reason") && strings.Trim(*reason, " ") == "": // perhaps empty variables of the shell
-			return usagef("--reason is empty; to take all dead letters, write --all instead")
 		case *all && !takesAll:
 			return usagef("--all excludes --number and --reason")
 		case !*all && takesAll:

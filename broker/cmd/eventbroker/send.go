@@ -178,7 +178,7 @@ func (f *sendFlags) optionsFor(payload string) (options event.SendOptions, err e
 	return options, err
 }
 
-// send sends the PAYLOAD, or the source if there is none.
+// send sends the PAYLOAD. Without that argument, it sends the source.
 func (a *app) send(ctx context.Context, t *target, f *sendFlags, source io.Reader) error {
 	ctx, stopReading := context.WithCancel(ctx)
 	defer stopReading()

@@ -22,7 +22,7 @@ var errNoInput = usagef("PAYLOAD is missing, and standard input is neither a pip
 
 // A sendInput says where the payloads of send are, and how they are written.
 type sendInput struct {
-	payload      string // the argument; empty if there is none
+	payload      string // the argument PAYLOAD, or empty
 	path         string // empty or "-" for standard input
 	encodingName string
 	fromLine     int

@@ -129,7 +129,7 @@ func (a *app) printStatus(t *target, o admin.Overview, all bool) {
 		_ = a.printJSON(status) // execute reports it
 		return
 	}
-	defer a.printBroker(t.home, o)
+	defer a.printBroker(t.home, o, isBackup)
 	switch {
 	case len(o.Topics) == 0 && len(problems) == 0:
 		fmt.Fprintln(a.out, "The broker has no topics.")
@@ -151,7 +151,7 @@ func (a *app) printStatus(t *target, o admin.Overview, all bool) {
 	if printed < len(problems) {
 		fmt.Fprintf(a.out, "\nTo see the other %s, add --all.\n", figure.Number(len(problems)-printed))
 	}
-	a.printPaused(t.home, o, all)
+	a.printPaused(t.home, o, all, isBackup)
 	a.printCuts(t.home, o, all)
 	var topics []admin.Topic
 	for i, topic := range o.Topics {
@@ -170,19 +170,19 @@ func (a *app) printStatus(t *target, o admin.Overview, all bool) {
 }
 
 // printBroker prints the last lines of the status.
-func (a *app) printBroker(h home, o admin.Overview) {
+func (a *app) printBroker(h home, o admin.Overview, isBackup bool) {
 	fmt.Fprintln(a.out)
 	if o.MaxBytes > 0 {
 		fmt.Fprintf(a.out, "Used: %s of %s (max_bytes)\n", figure.Size(o.UsedBytes), figure.Size(o.MaxBytes))
 	}
-	if file.IsBackup(h.path) {
+	if isBackup {
 		fmt.Fprintln(a.out, "This is a backup, which is read-only. To change it, restore it first.")
 	}
 	fmt.Fprintf(a.out, "Broker: %s\n", printableLines(h.absolute()))
 }
 
 // printPaused prints the paused groups, each with the command that resumes it.
-func (a *app) printPaused(h home, o admin.Overview, all bool) {
+func (a *app) printPaused(h home, o admin.Overview, all, isBackup bool) {
 	paused := 0
 	for _, t := range o.Topics {
 		for _, g := range t.Groups {
@@ -194,7 +194,7 @@ func (a *app) printPaused(h home, o admin.Overview, all bool) {
 				fmt.Fprintf(a.out, "\nPAUSED: topic %s, group %s\n", t.Name, g.Name)
 				a.printField("since", describeInstant(g.PausedSince.Truncate(time.Second), o.Time))
 				a.printField("lag", figure.Count(g.Lag, "record"))
-				if !file.IsBackup(h.path) {
+				if !isBackup {
 					a.printField("resume", a.commandLine("resume", h, []string{t.Name, g.Name}))
 				}
 			}

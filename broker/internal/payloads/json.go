@@ -13,7 +13,8 @@ import (
 )
 
 var (
-	// These match what is meant as JSON, even if it is malformed. Lines of text also begin with {name} or [12:00].
+	// These patterns match the start of JSON, even if it is malformed. They must not match text such as {name} or
+	// [12:00].
 	objectStart = regexp.MustCompile(`^\{(\s*["“}]|[^}]*$)`)
 	arrayStart  = regexp.MustCompile(`^\[\s*(\{|"[^"]*"\s*,|-?[\d.]+,\s|\[\s*[-\d"{])`)
 

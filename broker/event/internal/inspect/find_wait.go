@@ -2,7 +2,6 @@ package inspect
 
 import (
 	"errors"
-	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
@@ -65,15 +64,13 @@ func (g *groupFinding) explain(record *base.ConsumerRecord) {
 }
 
 func describeHead(g core.GroupView, head *core.Pending) *base.HeadStatus {
-	s := &base.HeadStatus{Offset: head.Offset, Attempt: head.Failures + 1, Reason: head.Reason, Member: head.Member}
-	unlessDamaged(func() { s.ID = g.Read(head).ID() })
-	if head.Delivery != 0 {
-		s.Since = time.UnixMilli(head.Since)
+	var record base.ConsumerRecord
+	unlessDamaged(func() { record = g.Read(head) })
+	p := newPendingRecord(head, record)
+	return &base.HeadStatus{
+		Offset: head.Offset, ID: record.ID(), Attempt: head.Failures + 1,
+		Reason: p.Reason, Member: p.Member, Since: p.Since, RestsUntil: p.RestsUntil,
 	}
-	if head.BackoffEnd != 0 {
-		s.RestsUntil = time.UnixMilli(head.BackoffEnd)
-	}
-	return s
 }
 
 // unlessDamaged calls read, which ends early at a damaged block. An operator needs the state of a record most when its
