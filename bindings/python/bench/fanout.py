@@ -58,16 +58,16 @@ def ours(
     return publish
 
 
-def blinker(handlers: list[Handler]) -> Publisher:
-    """Connects the handlers to a signal, which has only weak references to them."""
-    signal = import_module("blinker").Signal()
+def pyee(handlers: list[Handler]) -> Publisher:
+    """Registers the handlers for one event of an emitter."""
+    emitter = import_module("pyee").EventEmitter()
     for handler in handlers:
-        signal.connect(handler)
+        emitter.on(TOPIC, handler)
 
     def publish(steps: list[list[str]]) -> None:
         for payloads in steps:
             for payload in payloads:
-                signal.send(payload)
+                emitter.emit(TOPIC, payload)
 
     return publish
 
@@ -103,8 +103,8 @@ def subscribe(queue: str, handlers: list[Handler]) -> Publisher:
             return ours("synchronous", handlers, int(idle or 0))
         case "lanes" | "pool":
             return ours(name, handlers)
-        case "blinker":
-            return blinker(handlers)
+        case "pyee":
+            return pyee(handlers)
         case "plain":
             return plain(handlers)
         case _:

@@ -56,7 +56,7 @@ func TestPagesHaveAPlaceForTheirTables(t *testing.T) {
 	require.NoError(t, err)
 	assert.Contains(t, string(page), marker("run")+"Measured with `ci/bench --made-up` at commit 0123abcd,")
 	assert.Contains(t, string(page), "| Go: JetStream | 810,000/s | 810,000/s | 810,000/s |\n")
-	assert.Contains(t, string(page), "| 1.2 µs | blinker | 1.2 µs | 1.00 |\n")
+	assert.Contains(t, string(page), "| 1.2 µs | pyee | 1.2 µs | 1.00 |\n")
 }
 
 func TestSeparateGroupsAreWrittenAlone(t *testing.T) {

@@ -18,7 +18,7 @@ import (
 //	lanes, pool        pub-sub with this dispatcher, and wait_idle; not in C++
 //	plain              in Go a plain broker; in Python a queue.Queue and a thread for each subscriber
 //	watermill          gochannel, in Go
-//	blinker            a signal, in Python
+//	pyee               an EventEmitter, in Python
 //	signals2           a signal of Boost, in C++
 func fanOut(language, queue, subscribers string, messages int) (figures, error) {
 	return measureCPU("fanout", language, messages, queue, subscribers)
