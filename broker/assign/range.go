@@ -29,50 +29,62 @@ func Range(partitionsByTopic map[string]int, members []Member) (map[string]map[s
 	if err := checkMembers(members); err != nil {
 		return nil, err
 	}
+	members = slices.SortedFunc(slices.Values(members), Member.Compare)
 	assigned := make(map[string]map[string][]int32, len(members)) // member => topic => partitions
-	for _, m := range members {
-		assigned[m.ID] = make(map[string][]int32, min(len(m.Topics), len(partitionsByTopic)))
-	}
-	for topic, owners := range subscribers(partitionsByTopic, members) {
-		for i, partitions := range ranges(partitionsByTopic[topic], len(owners)) {
-			assigned[owners[i]][topic] = partitions
+	// Member by member, so that the map that is being filled stays in the processor's cache.
+	for i, topics := range subscribe(partitionsByTopic, members) {
+		owned := make(map[string][]int32, len(topics))
+		for _, t := range topics {
+			owned[t.name] = t.takeRange()
 		}
+		assigned[members[i].ID] = owned
 	}
 	return assigned, nil
 }
 
-// subscribers returns for each topic with partitions the IDs of its subscribers,
-// in the order of RA-04.
-func subscribers(partitionsByTopic map[string]int, members []Member) map[string][]string {
-	byTopic := make(map[string][]string)
-	for _, m := range slices.SortedFunc(slices.Values(members), Member.Compare) {
-		for _, topic := range m.Topics {
-			ids := byTopic[topic]
-			named := len(ids) > 0 && ids[len(ids)-1] == m.ID
-			if !named && partitionsByTopic[topic] > 0 {
-				byTopic[topic] = append(ids, m.ID)
+// A division gives out the partitions of a topic.
+type division struct {
+	name       string
+	partitions int
+	owners     int     // the subscribers that get a range, and have not taken it yet
+	lastOwner  int     // index of the last member that was counted in owners
+	left       []int32 // the partitions that no member has taken; nil before the first range
+}
+
+// subscribe returns for each member the topics of which it gets partitions. If a topic has more subscribers than
+// partitions, only the first ones get any (RA-04).
+func subscribe(partitionsByTopic map[string]int, members []Member) [][]*division {
+	byName := make(map[string]*division, len(partitionsByTopic))
+	for name, count := range partitionsByTopic {
+		byName[name] = &division{name: name, partitions: count, lastOwner: -1}
+	}
+	byMember := make([][]*division, len(members))
+	for i, m := range members {
+		byMember[i] = make([]*division, 0, min(len(m.Topics), len(byName)))
+		for _, name := range m.Topics {
+			if t := byName[name]; t != nil && t.lastOwner != i && t.owners < t.partitions {
+				t.owners++
+				t.lastOwner = i
+				byMember[i] = append(byMember[i], t)
 			}
 		}
 	}
-	return byTopic
+	return byMember
 }
 
-// ranges divides the partitions 0 through n-1 among m members and returns the
-// ranges that are not empty.
-func ranges(n, m int) [][]int32 {
-	all := make([]int32, n)
-	for p := range all {
-		all[p] = int32(p)
+// takeRange returns the partitions of the next owner. It rounds the share up, so the first owners get one more (RA-04).
+func (t *division) takeRange() []int32 {
+	if t.left == nil {
+		t.left = make([]int32, t.partitions)
+		for p := range t.left {
+			t.left[p] = int32(p)
+		}
 	}
-	share := n / m
-	extra := n % m
-	cut := make([][]int32, min(n, m))
-	for i := range cut {
-		start := share*i + min(i, extra)
-		end := share*(i+1) + min(i+1, extra)
-		cut[i] = all[start:end:end]
-	}
-	return cut
+	share := (len(t.left) + t.owners - 1) / t.owners
+	taken := t.left[:share:share]
+	t.left = t.left[share:]
+	t.owners--
+	return taken
 }
 
 // checkPartitions validates the topics in sorted order, so that the same input

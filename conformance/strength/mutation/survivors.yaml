@@ -15,7 +15,6 @@
 broker/assign:
   functions:
     Member.Compare: {survivors: 2, why: only the sign of the result counts}
-    subscribers: {survivors: 1, why: "with 0 partitions, no member gets any"}
     reader.int16: {survivors: 1, why: callers ignore the result after an error}
     reader.int32: {survivors: 1, why: callers ignore the result after an error}
     reader.count: {survivors: 1, why: callers ignore the result after an error}
