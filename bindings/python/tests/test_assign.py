@@ -64,6 +64,20 @@ def test_names_of_any_length_are_read() -> None:
     assert range_assign(counts, [Member("m", [*counts]), Member("n", [])]) == {"m": owned, "n": {}}
 
 
+def test_neighbours_may_have_similar_topics() -> None:
+    topics = [["a", "b"], ["a", "b"], ["a", "c"], ["a", "cc"], ["a"], [], ["a", "b", "é"]]
+    members = [Member(f"m{i}", names) for i, names in enumerate(topics)]
+    assert [*range_assign({"a": 6, "b": 4, "c": 1, "cc": 1, "é": 1}, members).values()] == [
+        {"a": [0], "b": [0, 1]},
+        {"a": [1], "b": [2]},
+        {"a": [2], "c": [0]},
+        {"a": [3], "cc": [0]},
+        {"a": [4]},
+        {},
+        {"a": [5], "b": [3], "é": [0]},
+    ]
+
+
 def test_subclasses_of_str_count_by_their_value() -> None:
     members = [MEMBER, Member("n", [Impostor("u")])]
     assert range_assign({"t": 1, "u": 1}, members) == {"m": {"t": [0]}, "n": {"u": [0]}}
