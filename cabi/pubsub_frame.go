@@ -11,12 +11,17 @@ import (
 const deliverySize = 56
 
 func putDelivery(buf unsafe.Pointer, token uint64, d *engine.Delivery) {
-	frame := unsafe.Slice((*byte)(buf), deliverySize+len(d.Topic)+len(d.Payload))
+	putMessage(buf, token, d, d.Offset, d.Payload, d.Attempt)
+}
+
+// putMessage writes the delivery with another message.
+func putMessage(buf unsafe.Pointer, token uint64, d *engine.Delivery, offset int64, payload string, attempt int) {
+	frame := unsafe.Slice((*byte)(buf), deliverySize+len(d.Topic)+len(payload))
 	needsThread, _ := boolResult(d.Spare, nil)
-	putWords(frame, int64(token), int64(d.Tag.(*subscriber).cookie), d.Offset, int64(d.Attempt), needsThread,
-		int64(len(d.Topic)), int64(len(d.Payload)))
+	putWords(frame, int64(token), int64(d.Tag.(*subscriber).cookie), offset, int64(attempt), needsThread,
+		int64(len(d.Topic)), int64(len(payload)))
 	n := copy(frame[deliverySize:], d.Topic)
-	copy(frame[deliverySize+n:], d.Payload)
+	copy(frame[deliverySize+n:], payload)
 }
 
 // deadLetterSize is sizeof(eb_pubsub_dead_letter).

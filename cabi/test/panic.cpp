@@ -61,7 +61,23 @@ static void inside_a_handler() {
     CHECK_EQ(eb_pubsub_settle(token, EB_PUBSUB_CONFIRMED, NULL, 0), 1);
 }
 
+/* A confirmation fails although the library has read the next message ahead. */
+static void in_a_walk() {
+    struct delivery d;
+    uint64_t walk = 0;
+    const uint64_t broker = pubsub_broker_with_topic(EB_PUBSUB_SYNCHRONOUS, 1);
+    CHECK_EQ(eb_pubsub_subscribe(broker, S("t"), S("n"), 1, NULL, NULL), EB_OK);
+    for (int i = 0; i < 3; i++)
+        CHECK_EQ(eb_pubsub_publish(broker, S("t"), S("x")), i);
+    CHECK_EQ(eb_pubsub_drain(broker, &walk), EB_OK);
+    CHECK_EQ(eb_pubsub_next(walk, &d, sizeof d), 1);
+    CHECK_EQ(eb_pubsub_confirm(d.header.token, &d, sizeof d), 2);
+    CHECK_EQ(eb_test_panic(broker), EB_INTERNAL);
+    CHECK_EQ(eb_pubsub_confirm(d.header.token, &d, sizeof d), EB_INTERNAL);
+}
+
 int main(int, char **arguments) {
+    in_a_walk(); /* first, because nothing is read ahead after a panic */
     in_a_constructor();
     beside_a_lane();
     inside_a_handler();

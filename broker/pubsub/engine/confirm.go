@@ -6,7 +6,13 @@ package engine
 // next is usually d itself with other fields, so do not use d afterwards. Its field Spare is false, because a thread
 // that goes on leaves the pool as many idle threads as it had.
 func (d *Delivery) Confirm(room int) (next *Delivery, stays bool, err error) {
-	next, isEnded, stays, err := d.confirm(room)
+	return d.ConfirmAndRead(room, nil)
+}
+
+// ConfirmAndRead is for bindings: it is [Delivery.Confirm], and may add the messages after next to ahead. Once the host
+// has taken such a message, any goroutine may change the fields of next.
+func (d *Delivery) ConfirmAndRead(room int, ahead ReadAhead) (next *Delivery, stays bool, err error) {
+	next, isEnded, stays, err := d.confirm(room, ahead)
 	if isEnded && err == nil && d.isInPool() {
 		next = d.topic.engine.Pool().takeReady(room) // another subscription has its turn
 	}
@@ -15,10 +21,13 @@ func (d *Delivery) Confirm(room int) (next *Delivery, stays bool, err error) {
 
 // confirm returns d if it has become the next delivery. That takes one lock and no allocation, because the call keeps
 // its place in the counts of the queue and the engine. isEnded reports whether confirm has ended the call instead.
-func (d *Delivery) confirm(room int) (next *Delivery, isEnded, stays bool, err error) {
+func (d *Delivery) confirm(room int, ahead ReadAhead) (next *Delivery, isEnded, stays bool, err error) {
 	t := d.topic
-	t.mu.Lock()
+	t.mu.Mutex.Lock() // the same as t.mu.Lock, but inlined
 	defer t.mu.Unlock()
+	if t.mu.ahead != nil {
+		t.mu.catchUp()
+	}
 	if d.settled || d.timedOut {
 		return nil, false, d.ignoreOutcome(), nil
 	}
@@ -30,6 +39,8 @@ func (d *Delivery) confirm(room int) (next *Delivery, isEnded, stays bool, err e
 			d.end()
 			return nil, true, true, err
 		}
+	} else if ahead != nil && d.walk != nil { // with workers, a confirmation may restart a timer or wake a publisher
+		d.readAhead(ahead)
 	}
 	d.Spare = false
 	if d.timeout != nil {
