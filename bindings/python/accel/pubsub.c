@@ -14,6 +14,9 @@ enum { HAS_NEXT = 2 };                                             /* a result o
 
 #define FIRST_TEXT_SIZE 1280 /* bytes for a topic and a payload; the buffer grows if they need more */
 
+/* The subscribers of a drain share at most this many messages, with payloads of at most this many bytes. */
+enum { SHARED_MESSAGES = 1024, SHARED_PAYLOAD = 1024 };
+
 /* The state of deliver_all. The references are borrowed. */
 typedef struct {
     PyObject *handlers; /* a weak reference to the broker's Handlers */
@@ -31,6 +34,10 @@ typedef struct {
     PyObject *subscribers; /* cookie => Subscriber; NULL while the thread sleeps, so that the broker can be collected */
     PyObject *ident;       /* of this thread */
     PyObject *run;         /* Context.run, or NULL until a subscriber needs it */
+    PyObject *shared;      /* a list of the consecutive messages of one topic; NULL except in a drain */
+
+    PyObject *shared_topic; /* borrowed from these messages; NULL if there are none */
+    int64_t shared_from;    /* the offset of the first one */
 } Loop;
 
 static PyObject *make_message(const Loop *loop, PyObject *subscriber) {
@@ -45,6 +52,33 @@ static PyObject *make_message(const Loop *loop, PyObject *subscriber) {
             (is_binary ? PyBytes_FromStringAndSize : PyUnicode_FromStringAndSize)(data, delivery->payload_len),
             PyLong_FromLongLong(delivery->attempt),
         });
+}
+
+/* Returns the message of the delivery. Making it costs more than most handlers, and it is immutable. So the subscribers
+ * of a topic get the same object. */
+static PyObject *share_message(Loop *loop, PyObject *subscriber) {
+    const eb_pubsub_delivery *delivery = loop->delivery;
+    if (loop->shared == NULL || delivery->attempt != 1 || delivery->payload_len > SHARED_PAYLOAD)
+        return make_message(loop, subscriber);
+    PyObject *topic = PyTuple_GetItem(subscriber, TOPIC);
+    if (topic != loop->shared_topic) {
+        if (loop->shared_topic != NULL && PyList_SetSlice(loop->shared, 0, SHARED_MESSAGES, NULL) < 0)
+            return NULL;
+        loop->shared_topic = NULL;
+        loop->shared_from = delivery->offset;
+    }
+    const int64_t index = delivery->offset - loop->shared_from;
+    const Py_ssize_t count = PyList_Size(loop->shared);
+    if (index >= 0 && index < count)
+        return PyList_GetItemRef(loop->shared, (Py_ssize_t)index);
+    PyObject *message = make_message(loop, subscriber);
+    if (message != NULL && index == count && count < SHARED_MESSAGES) {
+        if (PyList_Append(loop->shared, message) < 0)
+            Py_CLEAR(message);
+        else
+            loop->shared_topic = topic;
+    }
+    return message;
 }
 
 /* Returns a new context for a call of the subscriber, or None if it needs no context. */
@@ -62,14 +96,14 @@ static PyObject *make_context(Loop *loop, PyObject *subscriber) {
 }
 
 static PyObject *run(const Loop *loop, PyObject *context, PyObject *function, PyObject *argument) {
-    return context == Py_None ? PyObject_CallFunctionObjArgs(function, argument, NULL)
-                              : PyObject_CallFunctionObjArgs(loop->run, context, function, argument, NULL);
+    return context == Py_None ? PyObject_Vectorcall(function, &argument, 1, NULL)
+                              : PyObject_Vectorcall(loop->run, (PyObject *[]){context, function, argument}, 3, NULL);
 }
 
 /* Returns True or an Unconfirmed, or NULL after an exception. */
 static PyObject *call_subscriber(Loop *loop, PyObject *subscriber) {
     PyObject *result = NULL;
-    PyObject *message = make_message(loop, subscriber);
+    PyObject *message = share_message(loop, subscriber);
     PyObject *context = message == NULL ? NULL : make_context(loop, subscriber);
     PyObject *thread = PyTuple_GetItem(subscriber, THREAD);
     loop->is_interrupted = context != NULL && PyErr_CheckSignals() < 0;
@@ -216,7 +250,8 @@ static int allocate(Loop *loop, int64_t size) {
 /* Delivers all messages of the walk, and ends it. Returns what pubsub_drain returns. */
 static PyObject *walk_through(Loop *loop, uint64_t walk) {
     int64_t taken = 1;
-    int is_ok = allocate(loop, sizeof *loop->delivery + FIRST_TEXT_SIZE);
+    loop->shared = PyList_New(0);
+    int is_ok = loop->shared != NULL && allocate(loop, sizeof *loop->delivery + FIRST_TEXT_SIZE);
     while (is_ok && (taken == 1 || taken == EB_BUFFER_TOO_SMALL)) {
         taken = library.eb_pubsub_next(walk, loop->delivery, loop->size);
         if (taken == EB_BUFFER_TOO_SMALL) {
@@ -237,6 +272,7 @@ static PyObject *walk_through(Loop *loop, uint64_t walk) {
     if (taken != 0) /* otherwise the library has ended the walk */
         library.eb_pubsub_end(walk);
     PyMem_Free(loop->delivery);
+    Py_XDECREF(loop->shared);
     const int has_failed = taken != 0 && taken != EB_CLOSED; /* a handler may have closed the broker */
     return is_ok ? PyLong_FromLongLong(has_failed ? taken : loop->confirmed) : NULL;
 }

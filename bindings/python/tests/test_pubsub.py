@@ -22,6 +22,7 @@ from eventbroker import (
     Message,
     PubSub,
     StorageError,
+    accelerated,
 )
 from eventbroker._native import abi
 from eventbroker._native.constants import DAMAGED, DISK_FULL, STORAGE
@@ -539,3 +540,36 @@ def test_a_borrower_calls_no_handlers(broker: PubSub) -> None:
                 call()
         assert borrower.unsubscribe("t", "b") is False
     assert broker.drain() == 1
+
+
+def test_a_drain_shares_only_equal_messages(broker: PubSub) -> None:
+    got: dict[str, list[Message[str]]] = {}
+
+    def subscribe(topic: str, name: str) -> None:
+        def handle(message: Message[str]) -> bool:
+            got[name].append(message)
+            return name != "retries" or message.offset > 0 or message.attempt > 1
+
+        got[name] = []
+        broker.subscribe(topic, name, handle)
+
+    broker.create_topic("u")
+    for name in ("retries", "first", "second", "late"):
+        subscribe("t", name)
+    subscribe("u", "other")
+    payloads = ["a", "b", "c" * 2000, *map(str, range(1100))]  # not all of them are shared
+    for payload in payloads:
+        broker.publish("t", payload)
+        broker.publish("u", payload + "u")
+    broker.seek("t", "late", 1)
+    broker.drain()
+    expected = [Message("t", i, payload, 1) for i, payload in enumerate(payloads)]
+    assert got["first"] == got["second"] == expected
+    assert got["late"] == expected[1:]
+    assert got["other"] == [Message("u", i, f"{one}u", 1) for i, one in enumerate(payloads)]
+    assert (got["first"][1] is got["second"][1]) is accelerated
+
+    broker.seek("t", "first", 0)
+    broker.drain()
+    assert got["retries"] == [expected[0], Message("t", 0, "a", 2), *expected[1:]]
+    assert got["first"] == 2 * expected

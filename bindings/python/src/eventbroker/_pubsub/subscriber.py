@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
+from sys import intern
 from types import FunctionType, MethodType
 from typing import TYPE_CHECKING, Any, Literal, NamedTuple
 
@@ -130,6 +131,7 @@ def make_subscriber(
     if accepts is not None:
         call = partial(_call_if_accepted, accepts, call, ended)
     copy_context = None if context is None else context.copy
+    topic = intern(topic)  # the accelerator compares topics by identity
     return Subscriber(topic, binary, call, copy_context, ended, [0], handler, place, may_begin)
 
 
