@@ -27,6 +27,7 @@ typedef struct {
     int64_t confirmed;
     int64_t status;     /* of the last settlement */
     int is_crowded;     /* see Receiver.deliver */
+    int is_drain;       /* otherwise the loop may never end, and shares no messages */
     uint64_t lane;      /* the worker of a lane, or 0 */
     int is_interrupted; /* whether a signal handler has raised an exception, which is no failure of a handler */
 
@@ -34,7 +35,7 @@ typedef struct {
     PyObject *subscribers; /* cookie => Subscriber; NULL while the thread sleeps, so that the broker can be collected */
     PyObject *ident;       /* of this thread */
     PyObject *run;         /* Context.run, or NULL until a subscriber needs it */
-    PyObject *shared;      /* a list of the consecutive messages of one topic; NULL except in a drain */
+    PyObject *shared;      /* a list of the consecutive messages of one topic, or NULL */
 
     PyObject *shared_topic; /* borrowed from these messages; NULL if there are none */
     int64_t shared_from;    /* the offset of the first one */
@@ -58,14 +59,16 @@ static PyObject *make_message(const Loop *loop, PyObject *subscriber) {
  * of a topic get the same object. */
 static PyObject *share_message(Loop *loop, PyObject *subscriber) {
     const eb_pubsub_delivery *delivery = loop->delivery;
-    if (loop->shared == NULL || delivery->attempt != 1 || delivery->payload_len > SHARED_PAYLOAD)
+    const int is_worth_it = loop->is_drain && loop->confirmed > 0; /* many drains have only one delivery */
+    if (!is_worth_it || delivery->attempt != 1 || delivery->payload_len > SHARED_PAYLOAD)
         return make_message(loop, subscriber);
     PyObject *topic = PyTuple_GetItem(subscriber, TOPIC);
     if (topic != loop->shared_topic) {
-        if (loop->shared_topic != NULL && PyList_SetSlice(loop->shared, 0, SHARED_MESSAGES, NULL) < 0)
-            return NULL;
         loop->shared_topic = NULL;
         loop->shared_from = delivery->offset;
+        Py_XDECREF(loop->shared);
+        if ((loop->shared = PyList_New(0)) == NULL)
+            return NULL;
     }
     const int64_t index = delivery->offset - loop->shared_from;
     const Py_ssize_t count = PyList_Size(loop->shared);
@@ -250,8 +253,8 @@ static int allocate(Loop *loop, int64_t size) {
 /* Delivers all messages of the walk, and ends it. Returns what pubsub_drain returns. */
 static PyObject *walk_through(Loop *loop, uint64_t walk) {
     int64_t taken = 1;
-    loop->shared = PyList_New(0);
-    int is_ok = loop->shared != NULL && allocate(loop, sizeof *loop->delivery + FIRST_TEXT_SIZE);
+    loop->is_drain = 1;
+    int is_ok = allocate(loop, sizeof *loop->delivery + FIRST_TEXT_SIZE);
     while (is_ok && (taken == 1 || taken == EB_BUFFER_TOO_SMALL)) {
         taken = library.eb_pubsub_next(walk, loop->delivery, loop->size);
         if (taken == EB_BUFFER_TOO_SMALL) {

@@ -548,7 +548,7 @@ def test_a_drain_shares_only_equal_messages(broker: PubSub) -> None:
     def subscribe(topic: str, name: str) -> None:
         def handle(message: Message[str]) -> bool:
             got[name].append(message)
-            return name != "retries" or message.offset > 0 or message.attempt > 1
+            return name != "retries" or message.offset != 1 or message.attempt > 1
 
         got[name] = []
         broker.subscribe(topic, name, handle)
@@ -571,5 +571,5 @@ def test_a_drain_shares_only_equal_messages(broker: PubSub) -> None:
 
     broker.seek("t", "first", 0)
     broker.drain()
-    assert got["retries"] == [expected[0], Message("t", 0, "a", 2), *expected[1:]]
+    assert got["retries"] == [*expected[:2], Message("t", 1, "b", 2), *expected[2:]]
     assert got["first"] == 2 * expected
