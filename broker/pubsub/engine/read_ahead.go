@@ -9,8 +9,8 @@ import (
 // messages that a walk's next confirmations would return. The host takes one in place of each such call.
 //
 // The copies are right only while the topic stays as it is, and the topic is right only when it has these
-// confirmations. So whoever locks the topic first ends the read-ahead, and applies them. For example, a handler that
-// has taken two copies asks for its offset: it gets the offset of its own message, and its confirmation is a call again.
+// confirmations. So locking the topic ends the read-ahead, and applies them. For example, a handler whose message is a
+// copy asks for its offset. It gets the offset of that message, and its confirmation is a call of the engine again.
 //
 // The methods are called under the topic's lock, so they must neither wait nor call the engine.
 type ReadAhead interface {

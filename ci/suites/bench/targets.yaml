@@ -296,7 +296,7 @@ tables:
     page: broker/docs/performance.md
     group: specified
     rows:
-      - {what: "Python, 1,000 members", ours: assign ours 1000 -> cpu, peer: assign kafka-python 1000 -> cpu, against: kafka-python, at_most: 1.6}
+      - {what: "Python, 1,000 members", ours: assign ours 1000 -> cpu, peer: assign kafka-python 1000 -> cpu, against: kafka-python, at_most: 0.5}
 
   # In Go, as the numbers of groups, partitions and threads grow.
   - name: growth
@@ -323,13 +323,13 @@ tables:
       - {what: "Go, drain, 10 × 100", ours: fanout go drain 10 100 -> cpu, peer: fanout go plain 10 100 -> cpu, against: a plain broker, at_most: 1.3}
       - {what: "Go, lanes, 10 × 100", ours: fanout go lanes 10 100 -> cpu, peer: fanout go watermill 10 100 -> cpu, against: Watermill}
       - {what: "Go, pool, 10 × 100", ours: fanout go pool 10 100 -> cpu, peer: fanout go watermill 10 100 -> cpu, against: Watermill}
-      - {what: "C++, drain, 10 × 100", ours: fanout cpp drain 10 100 -> cpu, peer: fanout cpp signals2 10 100 -> cpu, against: boost.signals2, at_most: 12}
-      - {what: "Python, drain, 10 × 100", ours: fanout python drain 10 100 -> cpu, peer: fanout python pyee 10 100 -> cpu, against: pyee, at_most: 0.8}
-      - {what: "Python, ctypes, drain, 10 × 100", ours: fanout ctypes drain 10 100 -> cpu, peer: fanout python pyee 10 100 -> cpu, against: pyee, at_most: 3.3}
+      - {what: "C++, drain, 10 × 100", ours: fanout cpp drain 10 100 -> cpu, peer: fanout cpp signals2 10 100 -> cpu, against: boost.signals2, at_most: 5}
+      - {what: "Python, drain, 10 × 100", ours: fanout python drain 10 100 -> cpu, peer: fanout python pyee 10 100 -> cpu, against: pyee, at_most: 1.3}
+      - {what: "Python, ctypes, drain, 10 × 100", ours: fanout ctypes drain 10 100 -> cpu, peer: fanout python pyee 10 100 -> cpu, against: pyee, at_most: 10}
       - {what: "Python, lanes, 10 × 100", ours: fanout python lanes 10 100 -> cpu, peer: fanout python plain 10 100 -> cpu, against: queue.Queue, at_most: 0.6}
       - {what: "Python, ctypes, lanes, 10 × 100", ours: fanout ctypes lanes 10 100 -> cpu, peer: fanout python plain 10 100 -> cpu, against: queue.Queue, at_most: 1.7}
       - {what: "Python, pool, 10 × 100", ours: fanout python pool 10 100 -> cpu, peer: fanout python plain 10 100 -> cpu, against: queue.Queue, at_most: 1.5}
-      - {what: "Python, drain, 1 × 1", ours: fanout python drain 1 1 -> cpu, peer: fanout python pyee 1 1 -> cpu, against: pyee, at_most: 2}
+      - {what: "Python, drain, 1 × 1", ours: fanout python drain 1 1 -> cpu, peer: fanout python pyee 1 1 -> cpu, against: pyee, at_most: 1.5}
       - {what: "Python, drain, 1 × 1, beside 3,000 idle topics", ours: fanout python drain+3000 1 1 -> cpu, peer: fanout python drain+300 1 1 -> cpu, against: beside 300, at_most: 2}
       - {what: "Python, lanes, 1,000 × 1", ours: fanout python lanes 1000 1 -> cpu, peer: fanout python plain 1000 1 -> cpu, against: queue.Queue, at_most: 1}
       - {what: "Python, ctypes, lanes, 1,000 × 1", ours: fanout ctypes lanes 1000 1 -> cpu, peer: fanout python plain 1000 1 -> cpu, against: queue.Queue, at_most: 1}

@@ -663,6 +663,6 @@ bindings/python/accel/message.c:
 
 bindings/python/accel/pubsub.c:
   - {what: fast pubsub publish returns 0 always, at: 'return PyLong_FromLongLong(«offset»)', to: 'offset < 0 ? offset : 0', on: python-c}
-  - {what: a fast pubsub handler gets attempt 1, at: '«delivery->attempt»', to: '1', on: python-c}
-  - {what: a fast pubsub handler gets offset 0, at: '«delivery->offset»', to: '0', on: python-c}
+  - {what: a fast pubsub handler gets attempt 1, at: '(«delivery->attempt»)', to: '1', on: python-c}
+  - {what: a fast pubsub handler gets offset 0, at: '(«delivery->offset»)', to: '0', on: python-c}
   - {what: fast drain does not count the last confirmation, at: '+= «loop->status >= 0»', to: loop->status == HAS_NEXT, on: python-c}
