@@ -37,12 +37,15 @@ class DeliveryFrame {
 
     const eb_pubsub_delivery *operator->() const noexcept { return units_.get(); }
 
-    [[nodiscard]] Message message() const {
+    /// Overwrites the message, so that its strings can keep their memory.
+    void read(Message &message) const {
         const auto &delivery = units_[0];
         const char *topic = reinterpret_cast<const char *>(&units_[1]);
         const auto topic_size = static_cast<std::size_t>(delivery.topic_len);
-        return {std::string(topic, topic_size), delivery.offset,
-                std::string(topic + topic_size, static_cast<std::size_t>(delivery.payload_len)), delivery.attempt};
+        message.topic.assign(topic, topic_size);
+        message.offset = delivery.offset;
+        message.payload.assign(topic + topic_size, static_cast<std::size_t>(delivery.payload_len));
+        message.attempt = delivery.attempt;
     }
 
   private:
@@ -55,13 +58,14 @@ class DeliveryFrame {
 /// Calls the subscriber's filter and handler, and returns the outcome. Destroying the last reference to the
 /// subscriber may run the destructor of a broker that the handler owns. So the reference is destroyed here, before
 /// the delivery is settled: the thread still counts as inside a handler, where no destructor waits.
-inline std::int64_t call_subscriber(std::shared_ptr<const Subscriber> &&found, const DeliveryFrame &delivery) {
+inline std::int64_t call_subscriber(std::shared_ptr<const Subscriber> &&found, const DeliveryFrame &delivery,
+                                    Message &message) {
     const Inside inside;
     const std::shared_ptr<const Subscriber> subscriber = std::move(found);
     if (subscriber == nullptr) {
         return EB_PUBSUB_NOT_CALLED;
     }
-    const Message message = delivery.message();
+    delivery.read(message);
     if (subscriber->filter && !subscriber->has_ended && !subscriber->filter(message)) {
         return EB_PUBSUB_FILTERED;
     }
@@ -133,6 +137,25 @@ class Walk {
     std::uint64_t walk_;
 };
 
+/// Saves a drain the lock of Handlers while it stays with one subscription. Its result may be a subscriber that has
+/// ended, which call_subscriber() checks.
+class LastSubscriber {
+  public:
+    std::shared_ptr<const Subscriber> find(Handlers &handlers, std::uint64_t cookie) noexcept {
+        if (cookie == cookie_) {
+            return subscriber_.lock();
+        }
+        std::shared_ptr<const Subscriber> found = handlers.find(cookie);
+        cookie_ = cookie;
+        subscriber_ = found;
+        return found;
+    }
+
+  private:
+    std::uint64_t cookie_ = 0;
+    std::weak_ptr<const Subscriber> subscriber_;
+};
+
 /// Returns whether the broker's file could not be changed. Then only one subscription is affected.
 inline bool is_file_error(std::int64_t status) noexcept {
     return status == EB_DISK_FULL || status == EB_STORAGE || status == EB_DAMAGED;
@@ -144,12 +167,15 @@ inline bool is_file_error(std::int64_t status) noexcept {
 template <typename Release>
 std::int64_t drain(Walk &walk, Handlers &handlers, Release release_ended) {
     DeliveryFrame frame;
+    LastSubscriber last;
+    Message message{}; // for all deliveries, which saves an allocation for each
     std::int64_t confirmed = 0;
     std::exception_ptr failure;
     for (Settled settled;;) {
         std::int64_t status = settled.has_next() ? 1 : walk.next(frame);
         if (status == 1) {
-            settle_with(frame, settled, [&] { return call_subscriber(handlers.find(frame->cookie), frame); });
+            settle_with(frame, settled,
+                        [&] { return call_subscriber(last.find(handlers, frame->cookie), frame, message); });
             confirmed += settled.confirmed;
             status = settled.status;
         } else if (!is_file_error(status)) {

@@ -231,7 +231,8 @@ class Host : public std::enable_shared_from_this<Host> {
         }
         settle_with(frame, workspace.settled, [&] {
             const Calling calling(thread);
-            return call_subscriber(lanes_ ? worker->subscriber.lock() : handlers_.find(frame->cookie), frame);
+            Message message{}; // a new one, so that an idle thread keeps no payload
+            return call_subscriber(lanes_ ? worker->subscriber.lock() : handlers_.find(frame->cookie), frame, message);
         });
         return workspace.settled.status != 0 || replaces_missing();
     }
