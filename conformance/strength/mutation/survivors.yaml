@@ -104,7 +104,6 @@ broker/event/internal/core:
     history.moveWaits: {survivors: 1, why: any time in the past will do}
     Consumer.MaxRecord: {survivors: 1, why: "gap: the zero Consumer"}
     Consumer.hadRules: {survivors: 1, why: "gap: the text of the error for a member that is gone"}
-    collectDeadLetters: {survivors: 1, why: only capacity}
     Broker.removeDeadLetters: {survivors: 1, why: callers ignore the result after an error}
     deadLetterList.remove: {survivors: 8, why: only when memory is freed}
     delayQueue.first: {survivors: 2, why: "no two records have the same time and number; gap: a run whose record is just before that in memory"}
@@ -112,7 +111,6 @@ broker/event/internal/core:
     delayIndex.add: {survivors: 1, why: no two records have the same number}
     delayedRecord.Before: {survivors: 2, why: no two records have the same time and number}
     View.Delayed: {survivors: 1, why: no record has the highest number}
-    delays.firstInMemory: {survivors: 6, why: only how many needless records it visits and returns}
     idShard.find: {survivors: 3, why: any first slot works; so does a search that skips a slot each time}
     idTable.put: {survivors: 1, why: only how soon a rebuild happens}
     idShard.rebuild: {survivors: 7, why: only the size of the table}
@@ -252,7 +250,6 @@ broker/event/internal/core:
     topicState.settleByPartition: {survivors: 2, why: "a needless wake-up; gap: a wait that ends at a back-off of 1 ms"}
     deadLetterList.removeID: {survivors: 1, why: only frees memory}
     Broker.EndDelays: {survivors: 3, why: "no record has the number 0; gap: later records that a step in the same millisecond reads again, and a record that is due 1 ms after a clock was set back"}
-    delays.takeForEnding: {survivors: 7, why: "a new queue only takes time; only frees memory; gap: a step that finds the queue of another step"}
     delays.newSeries: {survivors: 1, why: any new number will do}
     delays.recordsFrom: {survivors: 4, why: "its callers stop at the same limit; gap: a damaged block directly behind a page"}
     topicState.addDelayed: {survivors: 1, why: only a needless wake-up}

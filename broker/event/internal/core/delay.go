@@ -2,7 +2,6 @@ package core
 
 import (
 	"cmp"
-	"container/heap"
 	"strings"
 	"time"
 
@@ -23,8 +22,7 @@ type delays struct {
 	blocked     uint64 // set of the partitions whose first record has found no room (EX-28)
 	quarantined uint64 // set of the partitions whose first record is in a damaged block
 
-	byID   delayIndex   // the records in memory that have an id
-	ending *endingQueue // between two steps of EndDelays, or nil
+	byID delayIndex // the records in memory that have an id
 
 	// What it needs of its topic and its broker. These fields never change.
 	logs       []partition // which the records enter when they are due
@@ -59,7 +57,7 @@ func (d *delays) findFirst() {
 // add adds a record in memory.
 func (d *delays) add(record *delayedRecord) {
 	q := &d.partitions[record.partition]
-	heap.Push(&q.inMemory, record)
+	q.inMemory.add(record)
 	q.count++
 	d.count++
 	d.first = min(d.first, record.Time.Due)
@@ -69,7 +67,7 @@ func (d *delays) add(record *delayedRecord) {
 
 // addNew adds a record with the next sequence number.
 func (d *delays) addNew(partition int, record stored.Record, id stored.IDHash, when timing) {
-	if len(d.partitions[partition].inMemory) == 0 && d.replicated.isFile() {
+	if d.partitions[partition].inMemory.count == 0 && d.replicated.isFile() {
 		d.replicated.Estimate.AddRun(len(d.partitions))
 	}
 	d.last++
@@ -102,7 +100,7 @@ func (d *delays) remove(record *delayedRecord) (wasFirst bool) {
 func (d *delays) loadFirst(partition int) *delayedRecord {
 	q := &d.partitions[partition]
 	if _, inRun := q.first(); !inRun {
-		return q.inMemory[0]
+		return q.inMemory.first()
 	}
 	first := readDelayed(d.logs[partition].useDelayedBlocks(), partition, q.runs[0], q.runs[0].Records.First)
 	first.Record = d.moveFromRun(first)

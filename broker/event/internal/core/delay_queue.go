@@ -1,7 +1,6 @@
 package core
 
 import (
-	"container/heap"
 	"slices"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
@@ -12,18 +11,18 @@ import (
 
 // A delayQueue has the delayed records of a partition.
 type delayQueue struct {
-	inMemory delayHeap
+	inMemory delayList
 	runs     pqueue.Queue[*stored.Run] // in a file: the records on the disk
 	count    int                       // number of records in both
 }
 
-// A delayedRecord is a delayed record with its place: in a heap, or in a run from which it was just read.
+// A delayedRecord is a delayed record with its place: in memory, or in a run from which it was just read.
 type delayedRecord struct {
 	stored.Delayed
 	id        stored.IDHash
 	partition int
 	run       *stored.Run // nil if the record is in memory
-	index     int64       // in the heap or the run
+	index     int64       // in the run
 
 	sameID *delayedRecord // see [delayIndex]
 }
@@ -70,8 +69,8 @@ func (x delayIndex) remove(d *delayedRecord) {
 // queue is empty.
 func (q *delayQueue) first() (first stored.DueTime, inRun bool) {
 	first.Due = base.Never
-	if len(q.inMemory) > 0 {
-		first = q.inMemory[0].Time
+	if d := q.inMemory.first(); d != nil {
+		first = d.Time
 	}
 	if len(q.runs) > 0 && q.runs[0].Next.Compare(first) < 0 {
 		return q.runs[0].Next, true
@@ -84,7 +83,7 @@ func (q *delayQueue) isFirst(d *delayedRecord) bool {
 	if _, inRun := q.first(); inRun {
 		return d.run == q.runs[0] && d.index == d.run.Records.First
 	}
-	return d == q.inMemory[0]
+	return d == q.inMemory.first()
 }
 
 func (q *delayQueue) due() int64 {
@@ -103,7 +102,7 @@ func readDelayed(from remote.BlockReader, partition int, run *stored.Run, number
 func (q *delayQueue) remove(from remote.BlockReader, d *delayedRecord) {
 	q.count--
 	if d.run == nil {
-		heap.Remove(&q.inMemory, int(d.index))
+		q.inMemory.remove(d)
 		return
 	}
 	d.run.Remove(from, d.index)
@@ -117,26 +116,3 @@ func (q *delayQueue) remove(from remote.BlockReader, d *delayedRecord) {
 		q.runs.Add(d.run)
 	}
 }
-
-// A delayHeap implements [heap.Interface], and keeps the index of each record up to date.
-type delayHeap []*delayedRecord
-
-func (h delayHeap) has(d *delayedRecord) bool { return d.index < int64(len(h)) && h[d.index] == d }
-
-func (h delayHeap) Len() int { return len(h) }
-
-func (h delayHeap) Less(i, j int) bool { return h[i].Before(h[j]) }
-
-func (h delayHeap) Swap(i, j int) {
-	h[i], h[j] = h[j], h[i]
-	h[i].index = int64(i)
-	h[j].index = int64(j)
-}
-
-func (h *delayHeap) Push(element any) {
-	d := element.(*delayedRecord)
-	d.index = int64(len(*h))
-	*h = append(*h, d)
-}
-
-func (h *delayHeap) Pop() any { return popLast(h) }

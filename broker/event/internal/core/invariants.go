@@ -83,7 +83,7 @@ func (b *Broker) verifyBudget() error {
 			if t.delays == nil {
 				continue
 			}
-			for _, delayed := range t.delays.partitions[i].inMemory {
+			for delayed := range t.delays.partitions[i].inMemory.all {
 				records += delayed.Record.Size()
 			}
 		}

@@ -76,7 +76,7 @@ func (d *delays) moveWaits(step int64) {
 	}
 	for i := range d.partitions {
 		q := &d.partitions[i]
-		for _, delayed := range q.inMemory {
+		for delayed := range q.inMemory.all {
 			if delayed.Relative {
 				moveTime(&delayed.Time.Due, step)
 			}
@@ -87,11 +87,10 @@ func (d *delays) moveWaits(step int64) {
 				run.Moved += step
 			}
 		}
-		heap.Init(&q.inMemory)
+		q.inMemory.reorder()
 		q.runs.Reorder()
 	}
 	d.blocked = 0 // a first record may not be due any more
-	d.ending = nil
 	d.findFirst()
 }
 

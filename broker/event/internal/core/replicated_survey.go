@@ -15,7 +15,7 @@ func (r *Replicated) Survey(s *block.Survey) {
 			if t.delays == nil {
 				continue
 			}
-			records += len(t.delays.partitions[i].inMemory)
+			records += t.delays.partitions[i].inMemory.count
 			for _, run := range t.delays.partitions[i].runs {
 				records += run.Records.Len()
 				run.Survey(s)

@@ -2,7 +2,6 @@ package core
 
 import (
 	"iter"
-	"slices"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
@@ -35,7 +34,12 @@ func (d *delays) recordsFrom(from stored.DueTime, limit int) iter.Seq[*delayedRe
 		if d == nil {
 			return
 		}
-		next := pqueue.Queue[*delayedRecord](d.firstInMemory(from, limit)) // and the next record of each run
+		var next pqueue.Queue[*delayedRecord] // the next record of each run, and of each list in memory
+		addFromMemory := func(record *delayedRecord) {
+			if record != nil {
+				next.Add(record)
+			}
+		}
 		// A record of a run waits with only its time, so that a damaged block behind the page is not read.
 		addFromRun := func(partition int, run *stored.Run, number int64) {
 			if number = run.SkipCancelled(number); number < run.Records.End {
@@ -44,6 +48,7 @@ func (d *delays) recordsFrom(from stored.DueTime, limit int) iter.Seq[*delayedRe
 			}
 		}
 		for i := range d.partitions {
+			addFromMemory(d.partitions[i].inMemory.firstFrom(from))
 			for _, run := range d.partitions[i].runs {
 				addFromRun(i, run, run.SearchOnce(d.replicated.blocks, from))
 			}
@@ -56,36 +61,11 @@ func (d *delays) recordsFrom(from stored.DueTime, limit int) iter.Seq[*delayedRe
 			if !yield(record) {
 				return
 			}
-			if record.run != nil && left > 1 {
+			if record.run == nil {
+				addFromMemory(d.partitions[record.partition].inMemory.after(record))
+			} else if left > 1 {
 				addFromRun(record.partition, record.run, record.index+1)
 			}
 		}
 	}
-}
-
-// firstInMemory returns the first records in memory from this time on, sorted. It may return more than limit.
-func (d *delays) firstInMemory(from stored.DueTime, limit int) (first []*delayedRecord) {
-	byTime := func(a, b *delayedRecord) int { return a.Time.Compare(b.Time) }
-	end := stored.DueTime{Due: base.Never} // at least limit records of first are before it
-	var visit func(h delayHeap, i int)
-	visit = func(h delayHeap, i int) {
-		if i >= len(h) || h[i].Time.Compare(end) >= 0 {
-			return
-		}
-		if h[i].Time.Compare(from) >= 0 {
-			first = append(first, h[i])
-		}
-		if len(first) > 2*limit {
-			slices.SortFunc(first, byTime)
-			end = first[limit].Time
-			first = first[:limit]
-		}
-		visit(h, 2*i+1)
-		visit(h, 2*i+2)
-	}
-	for i := range d.partitions {
-		visit(d.partitions[i].inMemory, 0)
-	}
-	slices.SortFunc(first, byTime)
-	return first
 }
