@@ -1,9 +1,8 @@
 package core
 
 import (
-	"iter"
 	"math"
-	"slices"
+	"sort"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
@@ -109,17 +108,30 @@ func (d *deliveryState) firstRedelivery(p *partition) base.ConsumerRecord {
 	return onDisk
 }
 
-// redeliveriesOf yields the partition's redeliveries in their order.
-func (d *deliveryState) redeliveriesOf(p *partition) iter.Seq[base.ConsumerRecord] {
-	return func(yield func(base.ConsumerRecord) bool) {
-		onDisk := d.deadOnDisk.Redeliveries(p.index)
-		for i := range onDisk {
-			if !yield(d.deadOnDisk.Redelivery(p.useBlocks(0), p.index, i)) {
-				return
+// findRedelivery returns the partition's redelivery with this offset. Records fail roughly in the order of their
+// offsets, so it searches outwards from the place that a binary search finds.
+func (d *deliveryState) findRedelivery(p *partition, offset int64) (base.ConsumerRecord, bool) {
+	onDisk := d.deadOnDisk.Redeliveries(p.index)
+	inMemory := d.progress[p.index].redeliveries[min(onDisk, 1):] // skips the placeholder
+	at := func(i int) base.ConsumerRecord {
+		if i < onDisk {
+			return d.deadOnDisk.Redelivery(p.useBlocks(0), p.index, i)
+		}
+		return inMemory[i-onDisk]
+	}
+	count := onDisk + len(inMemory)
+	guess := sort.Search(count, func(i int) bool { return at(i).Offset >= offset })
+	for distance := range max(guess, count-guess) {
+		for _, i := range [...]int{guess + distance, guess - distance - 1} {
+			if i < 0 || i >= count {
+				continue
+			}
+			if r := at(i); r.Offset == offset {
+				return r, true
 			}
 		}
-		slices.Values(d.progress[p.index].redeliveries[min(onDisk, 1):])(yield) // skips the placeholder
 	}
+	return base.ConsumerRecord{}, false
 }
 
 // settleRedelivery removes the partition's first redelivery for good.

@@ -69,10 +69,8 @@ func (v GroupView) Content(id string, record Found) (base.ConsumerRecord, bool) 
 		return p.consumerRecord(record.Offset, w.heldBackAt(head, i).Record), true
 	}
 	if v.isRedelivered(record.Position) {
-		for r := range v.group.deliveries.redeliveriesOf(p) {
-			if r.Offset == record.Offset {
-				return r, true
-			}
+		if r, found := v.group.deliveries.findRedelivery(p, record.Offset); found {
+			return r, true
 		}
 	}
 	for f := range v.DeadLettersWithID(id) {

@@ -199,3 +199,31 @@ func TestDeadLetters_AreReadOnce(t *testing.T) {
 	ask[[]base.Failure](q, call)
 	assert.Len(t, q.read, 1)
 }
+
+func TestFind_ReadsFewBlocksOfRedeliveries(t *testing.T) {
+	q := newQueried(t, 1)
+	const count = 100 * queriedPartitions
+	q.send(count, 10, withKey)
+	var deliveries []int64
+	for _, r := range q.take() {
+		rejection := []base.Settlement{r.Settle(base.Reject)}
+		q.apply(protocol.Call{Op: "next", Group: "g", Member: "m", Settlements: rejection})
+		deliveries = append(deliveries, r.Delivery)
+	}
+	redeliver := func(some []int64) { q.apply(protocol.Call{Op: "redeliver", Group: "g", Deliveries: some}) }
+	find := func(i int) (reads int) {
+		q.read = nil
+		result := q.machine.Query(queriedTime, codec.Latest, encodeFor(protocol.Call{Op: "find", ID: fmt.Sprint(i)}))
+		require.Nil(t, result.Error)
+		require.Contains(t, string(result.Value), fmt.Sprintf("<%d>", i))
+		return len(q.read)
+	}
+	redeliver(deliveries[count/2:])
+	q.checkpoint()
+	assert.Less(t, find(count-1), 25)
+
+	redeliver(deliveries[:count/2]) // now their offsets are out of order
+	for i := range count {
+		find(i)
+	}
+}
