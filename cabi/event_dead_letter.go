@@ -4,13 +4,16 @@ package main
 import "C"
 
 import (
+	"cmp"
 	"encoding/binary"
+	"iter"
 	"math"
 	"time"
 	"unsafe"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 )
 
 //export shim_go_event_settle_with
@@ -34,21 +37,22 @@ func shim_go_event_settle_with(
 //export shim_go_event_failures
 func shim_go_event_failures(handle C.uint64_t, topic, group string, buf unsafe.Pointer, room C.int64_t) C.int64_t {
 	return call(handle, func(b *event.Broker) (int64, error) {
-		failures, err := b.Failures(topic, group)
-		if err != nil {
-			return 0, err
-		}
-		return putFailures(buf, room, failures)
+		var count int64
+		var tooSmall error
+		err := private.ReadFailures(b, topic, group, func(list private.FailureList) {
+			count, tooSmall = putFailures(buf, room, list.All)
+		})
+		return count, cmp.Or(err, tooSmall)
 	})
 }
 
-func putFailures(buf unsafe.Pointer, room C.int64_t, failures []event.Failure) (int64, error) {
-	return putFrame(buf, room, failures, C.sizeof_eb_event_failure, func(header []byte, f *event.Failure) {
+func putFailures(buf unsafe.Pointer, room C.int64_t, failures iter.Seq[event.Failure]) (int64, error) {
+	return putFrame(buf, room, failures, C.sizeof_eb_event_failure, func(header []byte, f event.Failure) {
 		putRecordHeader(header, &f.Record)
 		binary.LittleEndian.PutUint64(header[32:], uint64(max(f.Time.UnixMilli(), 0)))
 		binary.LittleEndian.PutUint32(header[40:], uint32(len(f.Reason)))
 		binary.LittleEndian.PutUint32(header[44:], uint32(len(f.Member)))
-	}, func(f *event.Failure) [4]string {
+	}, func(f event.Failure) [4]string {
 		return [4]string{f.Record.Payload, string(f.Record.Attributes), f.Reason, f.Member}
 	})
 }

@@ -30,7 +30,7 @@ type sendCopy struct {
 	bytes      []byte
 
 	size      int  // bytes of all strings
-	isTooLong bool // a record exceeds every max_payload, so the broker refuses the send, and no string is copied
+	isTooLong bool // a record or the batch exceeds its limit, so the broker refuses it, and no string is copied
 }
 
 var sendCopies = sync.Pool{New: func() any { return new(sendCopy) }}
@@ -99,6 +99,11 @@ func copyBatch(e *entry, records *C.eb_event_producer_record, count C.int64_t) (
 	for i, given := range unsafe.Slice(records, count) {
 		if wrong := c.readOfBatch(i, given); wrong != nil {
 			return nil, wrong.ofBatch(i)
+		}
+		if c.size+len(c.headers)*2*wordSize > event.MaxBatchBytes { // the broker counts at least that
+			c.records = c.records[:i+1]
+			c.isTooLong = true
+			break
 		}
 	}
 	if !c.isTooLong {

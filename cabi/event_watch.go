@@ -5,6 +5,7 @@ import "C"
 
 import (
 	"encoding/binary"
+	"slices"
 	"unsafe"
 
 	"github.com/eventbroker/eventbroker/broker/event"
@@ -50,12 +51,12 @@ func shim_go_event_delayed(
 		if err != nil {
 			return 0, err
 		}
-		return putFrame(buf, room, records, C.sizeof_eb_event_delayed_record,
-			func(header []byte, d *event.DelayedRecord) {
+		return putFrame(buf, room, slices.Values(records), C.sizeof_eb_event_delayed_record,
+			func(header []byte, d event.DelayedRecord) {
 				putRecordHeader(header, &d.Record)
 				binary.LittleEndian.PutUint64(header[32:], uint64(milliseconds(d.Due)))
 				binary.LittleEndian.PutUint64(header[40:], uint64(d.Sequence))
-			}, func(d *event.DelayedRecord) [4]string {
+			}, func(d event.DelayedRecord) [4]string {
 				return [4]string{d.Record.Payload, string(d.Record.Attributes)}
 			})
 	})
@@ -70,6 +71,6 @@ func shim_go_event_failures_after(
 		if err != nil {
 			return 0, err
 		}
-		return putFailures(buf, room, failures)
+		return putFailures(buf, room, slices.Values(failures))
 	})
 }

@@ -42,8 +42,9 @@ func NewPublisher(b *event.Broker, config PublisherConfig) (*Publisher, error) {
 	return &Publisher{broker: b, config: config}, nil
 }
 
-// Publish creates the topic if it is missing, and sends the messages in batches of [event.MaxBatch]. A batch is stored
-// whole or not at all. Publish fails like [event.Broker.SendMany], and warns once if the topic has no group.
+// Publish creates the topic if it is missing, and sends the messages in batches of up to [event.MaxBatch] messages and
+// [event.MaxBatchBytes]. A batch is stored whole or not at all. Publish fails like [event.Broker.SendMany], and warns
+// once if the topic has no group.
 //
 // A batch waits for room for up to 30 seconds, or until the context of one of its messages ends. If there is room, it
 // is sent even after that, so that a handler can finish during a shutdown. But if a [Subscriber] has cancelled a
@@ -60,13 +61,16 @@ func (p *Publisher) Publish(topic string, messages ...*message.Message) error {
 	if err := p.create(topic); err != nil {
 		return err
 	}
-	sent := 0
-	for batch := range slices.Chunk(messages, event.MaxBatch) {
-		if err := p.send(topic, batch); err != nil {
+	for sent := 0; sent < len(messages); {
+		records, err := p.firstBatch(topic, messages[sent:])
+		if err == nil {
+			err = p.send(topic, records, messages[sent:][:len(records)])
+		}
+		if err != nil {
 			p.created.Store(topic, false) // it may have been deleted
 			return fmt.Errorf("publish to %s, after %d of %d messages: %w", topic, sent, len(messages), err)
 		}
-		sent += len(batch)
+		sent += len(records)
 	}
 	return nil
 }
@@ -96,17 +100,31 @@ func (p *Publisher) warnOfMissingGroup(topic string) {
 	}
 }
 
-func (p *Publisher) send(topic string, batch []*message.Message) error {
-	records := make([]event.ProducerRecord, len(batch))
-	for i, m := range batch {
-		var err error
-		if records[i], err = toRecord(m); err != nil {
-			return err
+// headerOverhead is more than the broker counts for a header or a key beside its texts.
+const headerOverhead = 32
+
+// firstBatch converts the first messages, until another record might exceed a limit of a batch.
+func (p *Publisher) firstBatch(topic string, messages []*message.Message) ([]event.ProducerRecord, error) {
+	records := make([]event.ProducerRecord, 0, min(len(messages), event.MaxBatch))
+	for size := 0; len(records) < cap(records) && size+broker.MaxMaxPayload <= event.MaxBatchBytes; {
+		m := messages[len(records)]
+		r, err := toRecord(m)
+		if err != nil {
+			return nil, err
 		}
 		if p.config.Key != nil {
-			records[i].Key = p.config.Key(topic, m)
+			r.Key = p.config.Key(topic, m)
+		}
+		records = append(records, r)
+		size += len(r.Payload) + len(r.Key) + headerOverhead
+		for _, h := range r.Headers {
+			size += len(h.Name) + len(h.Value) + headerOverhead
 		}
 	}
+	return records, nil
+}
+
+func (p *Publisher) send(topic string, records []event.ProducerRecord, batch []*message.Message) error {
 	sender, err := p.broker.StartSendMany(topic, records, roomTimeout)
 	if err != nil {
 		return err

@@ -16,12 +16,28 @@ import (
 // It fails with [broker.ErrInvalidArgument] if the topic does not exist or the name is
 // malformed, and with [broker.ErrClosed] after [Broker.Close].
 func (b *Broker) Failures(topic, group string) ([]Failure, error) {
-	return listOfGroup(b, topic, group, func() ([]Failure, error) {
-		if b.remote != nil {
-			return client.Ask[[]Failure](b.remote, protocol.Failures, protocol.Call{Topic: topic, Group: group})
-		}
-		return b.local.Failures(topic, group)
-	})
+	var failures []Failure
+	if err := b.readFailures(topic, group, func(list base.FailureList) { failures = list.Collect() }); err != nil {
+		return nil, err
+	}
+	return failures, nil
+}
+
+func (b *Broker) readFailures(topic, group string, read base.FailureReader) (err error) {
+	count := 0
+	counting := func(list base.FailureList) {
+		count = list.Len
+		read(list)
+	}
+	if b.remote != nil {
+		err = b.remote.ReadFailures(topic, group, counting)
+	} else {
+		err = b.local.ReadFailures(topic, group, counting)
+	}
+	if err == nil && count == 0 {
+		b.warnIfUnknown(topic, group)
+	}
+	return err
 }
 
 // FailuresAfter returns a page of [Broker.Failures]: the dead letters whose delivery numbers are above after, in the

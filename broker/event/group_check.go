@@ -35,14 +35,20 @@ func (c *checkedGroups) add(topic, group string) bool {
 	return true
 }
 
-// listOfGroup returns the result of read, and warns if that is empty because the group does not exist. It checks each
-// group only once, so a program that polls makes no further calls.
+// listOfGroup returns the result of read, and warns if that is empty because the group does not exist.
 func listOfGroup[Item any](b *Broker, topic, group string, read func() ([]Item, error)) ([]Item, error) {
 	items, err := read()
-	if err == nil && len(items) == 0 && group != "" && b.checked.add(topic, group) {
-		logTo(b.remote, b.unknownGroupWarning(strings.Clone(topic), strings.Clone(group)))
+	if err == nil && len(items) == 0 {
+		b.warnIfUnknown(topic, group)
 	}
 	return items, err
+}
+
+// warnIfUnknown checks each group only once, so a program that polls makes no further calls.
+func (b *Broker) warnIfUnknown(topic, group string) {
+	if group != "" && b.checked.add(topic, group) {
+		logTo(b.remote, b.unknownGroupWarning(strings.Clone(topic), strings.Clone(group)))
+	}
 }
 
 // unknownGroupWarning returns nil if the group exists, or if the broker does not answer. It avoids [Broker.Groups],

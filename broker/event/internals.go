@@ -5,6 +5,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event/internal/access"
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/client"
 	"github.com/eventbroker/eventbroker/broker/event/internal/core"
 	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
@@ -36,6 +37,9 @@ func init() {
 		return b.(*Broker).join(topic, group, member, room)
 	}
 	access.JoinConsumer = func(c any, room int) ([]int, int, error) { return c.(*Consumer).join(room) }
+	access.ReadFailures = func(b any, topic, group string, read base.FailureReader) error {
+		return b.(*Broker).readFailures(topic, group, read)
+	}
 	access.NoteSend = func(b any, topic string) { b.(*Broker).noteSend(context.Background(), topic) }
 	access.Follow = func(s any, thread holder.Thread) { s.(*Sender).follow(thread) }
 }

@@ -8,6 +8,7 @@ const (
 	MaxPartitions = base.MaxPartitions // 64: partitions of a topic
 	MaxRecords    = base.MaxRecords    // 64: records returned by one call
 	MaxBatch      = base.MaxBatch      // 1,024: items of one batch
+	MaxBatchBytes = base.MaxBatchBytes // 256 MiB: payloads, keys, headers and IDs of one batch
 
 	MaxDeadLetters = base.MaxDeadLetters // 65,536: delivery numbers in one step of Redeliver or Discard
 	MaxPage        = base.MaxPage        // 1,000: the largest maxRecords of Pending, Peek, FailuresAfter and Delayed

@@ -46,6 +46,29 @@ static void refusals(void) {
     CHECK_EQ(eb_event_close(broker), EB_OK);
 }
 
+/* The payloads are not readable, so the library must refuse the batch for their lengths. */
+static void too_many_bytes(void) {
+    enum { COUNT = EB_EVENT_MAX_BATCH_BYTES / EB_EVENT_MAX_PAYLOAD + 1 };
+    static eb_event_producer_record records[COUNT];
+    static eb_event_message headers[COUNT];
+    static int64_t offsets[COUNT];
+    const eb_event_options options = {.size = sizeof options, .max_payload = EB_EVENT_MAX_PAYLOAD};
+    const char *unreadable = (const char *)guarded_end();
+    uint64_t broker;
+    CHECK(unreadable != NULL);
+    CHECK_EQ(eb_event_new(1000, &options, &broker), EB_OK);
+    CHECK_EQ(eb_event_create(broker, S("t"), 1), 1);
+    for (int i = 0; i < COUNT; i++) {
+        records[i] = (eb_event_producer_record){unreadable, EB_EVENT_MAX_PAYLOAD, NULL};
+        headers[i] = (eb_event_message){0, EB_EVENT_MAX_PAYLOAD};
+    }
+    CHECK_REFUSES(eb_event_send_many(broker, S("t"), records, COUNT, 0, NULL), "records");
+    CHECK_FAILS(eb_event_publish_many(broker, S("t"), headers, sizeof headers, COUNT, offsets), EB_INVALID_ARGUMENT,
+                "invalid argument: messages: have more than 268435456 bytes (256 MiB), which is the limit of a batch; "
+                "split the batch");
+    CHECK_EQ(eb_event_close(broker), EB_OK);
+}
+
 static void *send_batch(void *broker) {
     CHECK_EQ(eb_event_send_many(*(uint64_t *)broker, S("t"), batch, 2, -1, receipts), EB_OK);
     return NULL;
@@ -108,6 +131,7 @@ static void each_record_has_its_options(void) {
 int main(void) {
     each_record_has_its_options();
     refusals();
+    too_many_bytes();
     waiting();
     senders();
     return 0;

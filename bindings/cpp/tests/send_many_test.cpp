@@ -45,6 +45,18 @@ TEST(SendMany, TakesPayloadsAndRecordsWithKeys) {
     EXPECT_EQ(seen, "a b ck d ekv f 78 ");
 }
 
+TEST(SendMany, TheLibraryRefusesWhatIsNotCopied) {
+    EventBroker broker = EventBroker::at("memory:");
+    broker.create("t", 1);
+    const std::string longest(EB_EVENT_MAX_PAYLOAD, 'x');
+    const std::vector<eventbroker::BrokerMessage> messages(300, {0, longest});
+    EXPECT_EQ(thrown<std::invalid_argument>([&] { (void)broker.publish_many("t", messages); }),
+              "invalid argument: messages: have more than 268435456 bytes (256 MiB), which is the limit of a batch; "
+              "split the batch");
+    EXPECT_EQ(thrown<std::invalid_argument>([&] { broker.create("new", std::vector<std::string>(2000, "g")); }),
+              "invalid argument: groups: has 2000 elements; at most 1024 are allowed");
+}
+
 TEST(SendMany, KeepsTheHeadersOfEachRecord) {
     EventBroker broker(100);
     broker.create("t", 1);

@@ -102,10 +102,17 @@ static int encode_items(Encoder *encoder, PyObject *self, PyObject *items) {
     if (encoder->array == NULL)
         return 0;
     eb_event_producer_record *records = (eb_event_producer_record *)PyBytes_AsString(encoder->array);
-    for (Py_ssize_t i = 0; i < encoder->count; i++)
-        if (!encode_item(encoder, self, i, &records[i]))
+    Py_ssize_t done = 0;
+    for (; done < encoder->count && encoder->size <= EB_EVENT_MAX_BATCH_BYTES; done++)
+        if (!encode_item(encoder, self, done, &records[done]))
             return 0;
-    return 1;
+    if (done < encoder->count) { /* the library will refuse these records; do not encode the rest */
+        PyObject *whole = encoder->array;
+        encoder->array = PyBytes_FromStringAndSize((const char *)records, done * (Py_ssize_t)sizeof *records);
+        encoder->count = done;
+        Py_DECREF(whole);
+    }
+    return encoder->array != NULL;
 }
 
 /* Does the work of _encode_records, without copying a text. */

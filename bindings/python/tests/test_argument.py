@@ -194,6 +194,26 @@ def endless(item: object, limit: int) -> Iterator[Any]:
     pytest.fail("the caller reads beyond the limit")
 
 
+def test_too_many_groups_are_not_read(broker: EventBroker) -> None:
+    with pytest.raises(ValueError, match="groups: has 1025 elements; at most 1024"):
+        broker.create("new", groups=endless("g", 1024))
+    with pytest.raises(ValueError, match="groups: has 2001 elements; at most 1024"):
+        broker.create("new", groups=["g"] * 2000 + [None])  # type: ignore[list-item]
+    assert "new" not in broker.topics()
+
+
+def test_a_batch_is_not_read_beyond_its_limit_in_bytes() -> None:
+    longest = bytes(1 << 20)
+    unread: Any = None
+    with EventBroker.at("memory:", binary=True) as broker:
+        broker.create("t")
+        with pytest.raises(ValueError, match=r"records: have more than 268435456 bytes \(256 MiB"):
+            broker.send_many("t", [longest] * 257 + [unread])
+        with pytest.raises(ValueError, match="messages: have more than 268435456 bytes"):
+            broker.publish_many("t", [(0, longest)] * 257 + [(0, unread)])
+        assert broker.describe("t").partitions[0].next == 0
+
+
 class Three(list[Any]):
     """A list that reports a length of 2, but has 3 items."""
 

@@ -68,6 +68,12 @@ func PublishMany(b *event.Broker, dst []int64, topic string, messages []event.Me
 	return t.PublishMany(dst, messages)
 }
 
+// CheckMessageBytes returns the error of [PublishMany] for a batch that exceeds [event.MaxBatchBytes]. sizeOf returns
+// the length of a payload.
+func CheckMessageBytes(count int, sizeOf func(index int) int) error {
+	return base.CheckMessageBytes(&broker.Limits{MaxPayload: broker.MaxMaxPayload}, count, sizeOf)
+}
+
 // AckMany is [event.Broker.AckMany].
 func AckMany(b *event.Broker, dst []bool, topic, group, member string, positions []event.Position) ([]bool, error) {
 	local, connection := access.HomeOfBroker(b)
@@ -79,6 +85,14 @@ func AckMany(b *event.Broker, dst []bool, topic, group, member string, positions
 		return dst, err
 	}
 	return c.AckMany(dst, positions)
+}
+
+// A FailureList is the list of [ReadFailures].
+type FailureList = base.FailureList
+
+// ReadFailures is [event.Broker.Failures] for a caller that copies the list; see [base.FailureReader].
+func ReadFailures(b *event.Broker, topic, group string, read func(FailureList)) error {
+	return access.ReadFailures(b, topic, group, read)
 }
 
 // NextOptions are the options of [Next].

@@ -424,6 +424,14 @@ tables:
       - {what: ten million ids of handled records, ours: ids 10000000 -> filler}
       - {what: ten million records in a history, ours: history 10000000 -> keeper}
 
+  # Python lists 100 dead letters of 1 MB. The figure is the extra memory at the peak, divided by these 100 MB.
+  - name: failures
+    group: files
+    rounds: 1
+    rows:
+      - {what: "memory of `failures`, in memory", ours: failures memory 100 -> memory, unit: count, at_most: 2.5}
+      - {what: "memory of `failures`, in a file", ours: failures file 100 -> memory, unit: count, at_most: 2.5}
+
   # The first rows send to a service. In the others, the records are handled, and a file only remembers their ids.
   - name: ids
     group: files

@@ -21,8 +21,10 @@ constexpr std::size_t count_to_copy(std::size_t size) { return size > EB_EVENT_M
 /// The messages as eb_event_publish_many expects them: first all headers, then all payloads.
 class MessageFrame {
   public:
-    MessageFrame(const BrokerMessage *messages, std::size_t count)
-        : size_(measure(messages, count)), large_(size_ > sizeof small_ ? new char[size_] : nullptr) {
+    /// The library refuses a batch with too many bytes for its headers alone, so that gets no payloads.
+    MessageFrame(const BrokerMessage *messages, std::size_t count, bool has_payloads)
+        : size_(has_payloads ? measure(messages, count) : count * sizeof(eb_event_message)),
+          large_(size_ > sizeof small_ ? new char[size_] : nullptr) {
         char *header = large_ ? large_.get() : small_;
         char *payload = header + count * sizeof(eb_event_message);
         for (std::size_t i = 0; i < count; ++i) {
@@ -31,7 +33,7 @@ class MessageFrame {
             const eb_event_message head{message.partition, null ? -1 : message.payload.size()};
             std::memcpy(header, &head, sizeof head);
             header += sizeof head;
-            if (!null) {
+            if (!null && has_payloads) {
                 std::memcpy(payload, message.payload.data(), static_cast<std::size_t>(head.payload_len));
                 payload += head.payload_len;
             }
@@ -67,12 +69,15 @@ template <typename Publish>
 std::vector<std::int64_t> publish_many(const std::vector<BrokerMessage> &messages, std::int64_t payload_limit,
                                        Publish publish) {
     std::size_t count = messages.size();
-    for (std::size_t i = 0; i < count_to_copy(count); ++i) {
+    std::int64_t total = 0;
+    for (std::size_t i = 0; i < count_to_copy(count) && total <= EB_EVENT_MAX_BATCH_BYTES; ++i) {
         if (messages[i].payload.size() > payload_limit) {
             count = i + 1; // the library refuses the batch here, so the rest needs no copy
+        } else {
+            total += messages[i].payload.size();
         }
     }
-    const MessageFrame frame(messages.data(), count_to_copy(count));
+    const MessageFrame frame(messages.data(), count_to_copy(count), total <= EB_EVENT_MAX_BATCH_BYTES);
     std::vector<std::int64_t> offsets(count_to_copy(count));
     check(publish(frame.data(), frame.size(), static_cast<std::int64_t>(count), data_of(offsets)));
     return offsets;

@@ -36,12 +36,13 @@ auto with_buffer(Write write, Take take) {
     if (result != EB_BUFFER_TOO_SMALL) {
         return take(local.data(), check(result));
     }
-    std::vector<Unit> large;
+    std::unique_ptr<Unit[]> large;          // not initialized, so only the pages that are written take memory
     while (result == EB_BUFFER_TOO_SMALL) { // another thread may have published more
-        large.resize(static_cast<std::size_t>(eb_needed()) * 5 / 4 / sizeof(Unit) + 1);
-        result = write(large.data(), static_cast<std::int64_t>(large.size() * sizeof(Unit)));
+        const std::size_t count = static_cast<std::size_t>(eb_needed()) * 5 / 4 / sizeof(Unit) + 1;
+        large.reset(new Unit[count]);
+        result = write(large.get(), static_cast<std::int64_t>(count * sizeof(Unit)));
     }
-    return take(large.data(), check(result));
+    return take(large.get(), check(result));
 }
 
 /// Returns make(header, next) for each of count headers. The texts of all headers follow them without gaps; next(size)

@@ -4,6 +4,7 @@ package access
 
 import (
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/client"
 	"github.com/eventbroker/eventbroker/broker/event/internal/core"
 	"github.com/eventbroker/eventbroker/broker/event/service"
@@ -26,6 +27,7 @@ var (
 	CloseNow     func(b any) error
 	Join         func(b any, topic, group, member string, room int) (partitions []int, need int, err error)
 	JoinConsumer func(c any, room int) (partitions []int, need int, err error)
+	ReadFailures func(b any, topic, group string, read base.FailureReader) error
 	NoteSend     func(b any, topic string)
 	Follow       func(sender any, thread holder.Thread)
 )

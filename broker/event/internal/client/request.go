@@ -50,6 +50,7 @@ func (r *request) free() {
 	r.Next.Records = r.Next.Records[:0]
 	r.Call = protocol.Call{}
 	r.Sent = base.Sent{}
+	r.ReadFailures = nil
 	r.isBusy = false
 	r.options = base.SendOptions{}
 	r.home = remote.Request{Call: r.home.Call[:0]}
@@ -130,6 +131,8 @@ func (n *Connection) checkLengths(c *protocol.Call) error {
 		base.CheckGroups(l, c.Groups),
 		broker.CheckCount("settlements", len(c.Settlements), base.MaxBatch),
 		broker.CheckCount("deliveries", len(c.Deliveries), base.MaxDeadLetters),
+		base.CheckRecordBytes(l, c.Records),
+		base.CheckMessageBytes(l, len(c.Messages), func(i int) int { return len(c.Messages[i].Payload) }),
 	)
 	if err != nil {
 		return err

@@ -9,42 +9,57 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
 // Failures returns the dead letters of the group in the order in which they were added.
-func (b *Broker) Failures(topic, group string) ([]base.Failure, error) {
-	return collectDeadLetters(b, topic, group, func(f base.Failure) base.Failure { return f })
+func (b *Broker) Failures(topic, group string) (failures []base.Failure, err error) {
+	err = b.ReadFailures(topic, group, func(list base.FailureList) { failures = list.Collect() })
+	return failures, err
 }
 
 // DeadLetters is [Broker.Failures] without the causes.
-func (b *Broker) DeadLetters(topic, group string) ([]base.ConsumerRecord, error) {
-	return collectDeadLetters(b, topic, group, func(f base.Failure) base.ConsumerRecord { return f.Record })
+func (b *Broker) DeadLetters(topic, group string) (records []base.ConsumerRecord, _ error) {
+	failures, err := b.Failures(topic, group)
+	for i := range failures {
+		records = append(records, failures[i].Record)
+	}
+	return records, err
 }
 
-// collectDeadLetters sorts and converts the dead letters in memory after the unlock, because that takes long.
-func collectDeadLetters[Item any](b *Broker, topic, group string, convert func(base.Failure) Item) ([]Item, error) {
+// ReadFailures calls read with the dead letters of the group, unless it fails. It sorts and reads them after the
+// unlock, because that takes long. The blocks cannot change meanwhile, because a [Replicated] makes one call at a time.
+func (b *Broker) ReadFailures(topic, group string, read base.FailureReader) error {
 	t, g, err := b.lockGroup(topic, group)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	if err := t.replicated.checkListable(g); err != nil {
 		t.mu.Unlock()
-		return nil, err
+		return err
 	}
-	var items []Item
+	var onDisk *stored.DeadLetterBlocks
 	var inMemory []*listedDeadLetter
 	if g != nil && g.deliveries != nil {
-		for f := range g.deliveries.deadOnDisk.All(t.replicated.blockReader()) {
-			items = append(items, convert(f))
-		}
+		onDisk = g.deliveries.deadOnDisk
 		inMemory = g.deliveries.dead.all()
 	}
 	t.mu.Unlock()
-	items = slices.Grow(items, len(inMemory))
-	for _, listed := range inOrderAdded(inMemory) {
-		items = append(items, convert(listed.Failure))
+	inMemory = inOrderAdded(inMemory)
+	all := func(yield func(base.Failure) bool) {
+		for f := range onDisk.Borrowed(t.replicated.blockReader()) {
+			if !yield(f) {
+				return
+			}
+		}
+		for _, listed := range inMemory {
+			if !yield(listed.Failure) {
+				return
+			}
+		}
 	}
-	return items, nil
+	read(base.FailureList{Len: onDisk.Len() + len(inMemory), All: all, IsBorrowed: b.replicated.hasBlocks()})
+	return nil
 }
 
 // Redeliver makes Next deliver the dead letters with these delivery numbers again, and returns how many it has found.

@@ -18,6 +18,11 @@ func (t *Topic) StartSendMany(records []base.ProducerRecord, timeout time.Durati
 	if err := base.CheckSendMany(len(records), timeout); err != nil {
 		return nil, err
 	}
+	if t.broker.replicated == nil { // otherwise the client has checked it
+		if err := base.CheckRecordBytes(&t.broker.limits, records); err != nil {
+			return nil, err
+		}
+	}
 	batch, err := t.broker.newSendBatch(records)
 	if err != nil {
 		return nil, err

@@ -149,6 +149,9 @@ func (m *stateMachine) apply(op *protocol.Operation, direct *protocol.Direct) (_
 	case protocol.DeadLetters:
 		return b.DeadLetters(c.Topic, c.Group)
 	case protocol.Failures:
+		if direct.ReadFailures != nil {
+			return true, b.ReadFailures(c.Topic, c.Group, direct.ReadFailures)
+		}
 		return b.Failures(c.Topic, c.Group)
 	case protocol.Backlog:
 		return r.Backlog(c.Topic, c.Group, c.Blockers())

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unsafe"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
@@ -204,6 +205,32 @@ func (d *DeadLetterBlocks) All(from remote.BlockReader) iter.Seq[base.Failure] {
 		}
 	}
 }
+
+// Borrowed is All for a long list. It neither copies the texts nor fills the cache, so the texts of a dead letter are
+// valid only until it yields the next.
+func (d *DeadLetterBlocks) Borrowed(from remote.BlockReader) iter.Seq[base.Failure] {
+	return func(yield func(base.Failure) bool) {
+		if d == nil {
+			return
+		}
+		var letter DeadLetter
+		borrower := codec.NewBorrower(&letter)
+		for i := range d.Dead {
+			for _, item := range d.Dead[i].Items(onceReader{from}) {
+				data := unsafe.Slice(unsafe.StringData(string(item)), len(item)) // the borrower only reads it
+				err := borrower.Decode(codec.Level(data[numberBytes]), data[numberBytes+1:])
+				if !yield(block.Must(letter.Cause.Failure(letter.Record), err)) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// A onceReader reads each block with [remote.ReadOnce].
+type onceReader struct{ remote.BlockReader }
+
+func (r onceReader) Get(b remote.Block) (string, error) { return remote.ReadOnce(r.BlockReader, b) }
 
 // After yields the dead letters whose delivery numbers are above this number, in the order of these numbers. It
 // reads a block only when the next dead letter may be in it.

@@ -2,12 +2,13 @@
 
     python3 child.py ROLE HOME PATH NUMBER
 
-The only role is slow.
+The roles are slow and failures.
 """
 
 # ruff: noqa: PLC0415, T201
 
 import asyncio
+import logging
 import sys
 import time
 from pathlib import Path
@@ -37,6 +38,35 @@ async def slow(home: str, path: str, records: int) -> None:
             print(time.monotonic_ns() - began, flush=True)
 
 
+def read_memory(name: str) -> int:
+    """Return the bytes of a line of /proc/self/status."""
+    return 1024 * int(Path("/proc/self/status").read_text().split(f"{name}:")[1].split()[0])
+
+
+def failures(home: str, path: str, records: int) -> None:
+    """Print by how many bytes failures raises the memory, for dead letters of 1 MB."""
+    from eventbroker import EventBroker
+
+    logging.disable()  # each dead letter has a warning
+    with EventBroker.at(path if home == "file" else "memory:", sync=False) as broker:
+        broker.create("orders", groups=["billing"])
+        with broker.consume("orders", "billing") as loop:
+            broker.send("orders", "x" * 1_000_000)
+            for count, record in enumerate(loop, 1):
+                record.reject("too large")
+                if count == records:
+                    break
+                broker.send("orders", "x" * 1_000_000)
+        Path("/proc/self/clear_refs").write_text("5")  # resets the peak
+        before = read_memory("VmRSS")
+        if len(broker.failures("orders", "billing")) != records:
+            sys.exit("dead letters are missing")
+        print(read_memory("VmHWM") - before, flush=True)
+
+
 if __name__ == "__main__":
-    _, home, path, number = sys.argv[1:]
-    asyncio.run(slow(home, path, int(number)))
+    _, role, home, path, number = sys.argv
+    if role == "failures":
+        failures(home, path, int(number))
+    else:
+        asyncio.run(slow(home, path, int(number)))

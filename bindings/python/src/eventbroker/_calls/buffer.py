@@ -84,7 +84,7 @@ def call_with_buffer[T](
 
 
 def _allocate(size: int) -> tuple[Buffer, _Place]:
-    buffer = (c_char * size)()
+    buffer = make_buffer(size)
     return buffer, (addressof(buffer), size)
 
 
@@ -127,6 +127,10 @@ def read_records(buffer: Buffer, count: int, binary: bool) -> list[tuple[int, in
 def _read_payloads(buffer: Buffer, start: int, lengths: Sequence[int], binary: bool) -> list[Any]:
     """Return consecutive payloads. The lengths are in bytes."""
     ends = [*accumulate(lengths)]
+    if ends[-1] > _SIZE:  # a copy of all payloads would double the memory
+        places = zip(ends, lengths, strict=True)
+        parts = (buffer[start + end - length : start + end] for end, length in places)
+        return [*parts] if binary else [part.decode() for part in parts]
     data = buffer[start : start + ends[-1]]
     decode_once = not binary and data.isascii()  # which is faster
     if decode_once:

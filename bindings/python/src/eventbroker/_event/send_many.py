@@ -6,7 +6,7 @@ from ctypes import byref, c_int64
 from typing import TYPE_CHECKING, Any
 
 from eventbroker._native import abi
-from eventbroker._native.constants import EVENT_MAX_BATCH, EVENT_MAX_ID
+from eventbroker._native.constants import EVENT_MAX_BATCH, EVENT_MAX_BATCH_BYTES, EVENT_MAX_ID
 from eventbroker._native.ffi import check
 from eventbroker._values.argument import encode, take_items, type_error
 from eventbroker._values.position import Position
@@ -76,7 +76,7 @@ def encode_records(records: ProducerRecords[Any], binary: bool, max_payload: int
             ids.append(record_id)
             if len(record_id) > EVENT_MAX_ID:
                 break  # as below
-        if size > max_payload:
+        if size > max_payload or total > EVENT_MAX_BATCH_BYTES:
             break  # the library will refuse it; do not copy the rest
     return pack_records(encoded), len(encoded), total, ids, encoded
 

@@ -90,10 +90,10 @@ class SpecifiedEventBroker(Broker[Payload]):
         """
         names = self._encode(topic)
         count = 0 if partition_count is None else check_int("partition_count", partition_count)
-        strings = encode_groups(groups)
+        strings, group_count = encode_groups(groups)
         if partition_count is not None and not (count and strings):  # create_with would accept 0
             return call(abi.event_create, *names, count) == 1
-        return call(abi.event_create_with, *names, count, strings, len(strings)) == 1
+        return call(abi.event_create_with, *names, count, strings, group_count) == 1
 
     def join(self, topic: str, group: str, member: str) -> list[int]:
         """Low-level: add a member to a consumer group and return the partitions that it now owns.

@@ -3,16 +3,19 @@
 from __future__ import annotations
 
 from array import array
+from collections.abc import Sized
 from ctypes import c_int64
+from itertools import islice
 from struct import pack
 from typing import TYPE_CHECKING, Any
 
-from eventbroker._native.constants import EVENT_MAX_BATCH, OUTCOME_NAMES
+from eventbroker._native.constants import EVENT_MAX_BATCH, EVENT_MAX_BATCH_BYTES, OUTCOME_NAMES
 from eventbroker._native.structs import String
 
 from .argument import (
     Time,
     check_int,
+    check_iterable,
     copy_items,
     encode,
     encode_time,
@@ -39,12 +42,18 @@ def encode_messages(
     pairs = _copy_pairs("messages", "message", messages)
     payloads = []
     heads = []
+    total = 0
     for i, (partition, payload) in enumerate(pairs):
         heads.append(check_int(f"messages: partition of message {i}:", partition))
         payloads.append(encode(f"messages: payload of message {i}:", payload, binary))
         heads.append(len(payloads[-1]))
         if len(payloads[-1]) > max_payload:  # the library will refuse it; do not copy the rest
             pairs = pairs[: i + 1]
+            break
+        total += heads[-1]
+        if total > EVENT_MAX_BATCH_BYTES:  # the library refuses it for its headers alone
+            pairs = pairs[: i + 1]
+            payloads.clear()
             break
     return pack(f"<{len(heads)}q", *heads) + b"".join(payloads), len(pairs)
 
@@ -102,10 +111,17 @@ def encode_deliveries(deliveries: Deliveries) -> Any:
     return (c_int64 * len(numbers))(*numbers)
 
 
-def encode_groups(groups: Iterable[str]) -> Any:
-    """Return an array of eb_string, which keeps its texts alive."""
-    names = [encode(f"groups: group {i}:", g) for i, g in enumerate(copy_items("groups", groups))]
-    return (String * len(names))(*map(String, names, map(len, names), strict=True))
+def encode_groups(groups: Iterable[str]) -> tuple[Any, int]:
+    """Return an array of eb_string, which keeps its texts alive, and the number of groups.
+
+    The library refuses too many groups before it reads the array, so that may be shorter.
+    """
+    first = islice(check_iterable("groups", groups), EVENT_MAX_BATCH + 1)  # it may be endless
+    names = [encode(f"groups: group {i}:", g) for i, g in enumerate(first)]
+    count = len(names)
+    if count > EVENT_MAX_BATCH and isinstance(groups, Sized):
+        count = max(count, len(groups))
+    return (String * len(names))(*map(String, names, map(len, names), strict=True)), count
 
 
 def encode_after(after: DelayedRecord[Any] | tuple[Time, int] | None) -> tuple[int, int]:

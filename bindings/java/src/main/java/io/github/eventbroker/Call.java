@@ -236,7 +236,8 @@ final class Call extends Abi {
             return false;
         }
         if (result == BUFFER_TOO_SMALL) {
-            reserve(items, Libc.call(NEEDED, 0, 0, 0));
+            long needed = Libc.call(NEEDED, 0, 0, 0);
+            reserve(items, items == 1 ? needed + needed / 4 : needed); // a list may grow before the next call
             return true;
         }
         long length = Libc.call(LAST_ERROR, block, OUTPUT_SIZE, 0);

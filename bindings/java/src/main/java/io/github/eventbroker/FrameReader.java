@@ -3,16 +3,21 @@ package io.github.eventbroker;
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_INT_UNALIGNED;
 import static java.lang.foreign.ValueLayout.JAVA_LONG_UNALIGNED;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.lang.foreign.MemorySegment;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
 
 /** Reads the output of the library in order. eventbroker.h describes the structs and frames. */
 final class FrameReader {
+    private static final byte[] EMPTY = {};
+
     private long address;
+    private byte[] scratch = EMPTY; // of text; an array for each text would double the memory of a list
 
     FrameReader(long address) {
         this.address = address;
@@ -57,7 +62,12 @@ final class FrameReader {
     }
 
     String text(long length) {
-        return Bytes.asString(bytes(length));
+        if (length > scratch.length) {
+            scratch = new byte[Math.toIntExact(length)];
+        }
+        MemorySegment.copy(Libc.MEMORY, JAVA_BYTE, advance(length), scratch, 0, (int) length);
+        String text = new String(scratch, 0, (int) length, UTF_8);
+        return text.indexOf('\uFFFD') < 0 ? text : Bytes.asString(Arrays.copyOf(scratch, (int) length));
     }
 
     /** Reads a string of a frame as bytes, or null. */

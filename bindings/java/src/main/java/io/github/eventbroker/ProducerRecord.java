@@ -86,12 +86,15 @@ public final class ProducerRecord {
         return options.hasId();
     }
 
-    /** Returns an unmodifiable copy. It ends with a record that is too long, because the library refuses the batch. */
+    /** Returns an unmodifiable copy. It ends with a record that exceeds a limit, because the library refuses it. */
     static List<ProducerRecord> batchOf(List<ProducerRecord> records, int maxPayload) {
         List<ProducerRecord> batch = Check.batch("records", records, Abi.EVENT_MAX_BATCH);
+        long total = 0;
         for (int i = 0; i < batch.size(); i++) {
             ProducerRecord record = batch.get(i);
-            if (Bytes.leastSize(record.payload) + record.options.leastSize() > maxPayload) {
+            long size = Bytes.leastSize(record.payload) + record.options.leastSize();
+            total += size;
+            if (size > maxPayload || total > Abi.EVENT_MAX_BATCH_BYTES) {
                 return batch.subList(0, i + 1);
             }
         }

@@ -39,6 +39,26 @@ class SendManyTest {
         assertTrue(broker.ack("t", "g", "m", 0, 0));
     }
 
+    @Test
+    void theLibraryRefusesWhatIsNotCopied() {
+        String longest = "x".repeat(Abi.EVENT_MAX_PAYLOAD);
+        String tooLarge = ": have more than 268435456 bytes (256 MiB), which is the limit of a batch; split the batch";
+        try (var large = EventBroker.at("memory:")) {
+            large.create("t", 1);
+            var records = Collections.nCopies(1024, new ProducerRecord(longest));
+            assertRefuses("records" + tooLarge, () -> large.sendMany("t", records));
+            var messages = Collections.nCopies(1024, new EventBroker.Message(0, longest));
+            assertRefuses("messages" + tooLarge, () -> large.publishMany("t", messages));
+            var groups = Collections.nCopies(Integer.MAX_VALUE, "g");
+            assertRefuses("groups: has 2147483647 elements; at most 1024 are allowed", () -> large.create("t", groups));
+        }
+    }
+
+    static void assertRefuses(String reason, Runnable call) {
+        var error = assertThrows(IllegalArgumentException.class, call::run);
+        assertEquals("invalid argument: " + reason, error.getMessage());
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void itWaitsForRoomForAllRecords(boolean virtual) throws Exception {
