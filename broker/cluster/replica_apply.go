@@ -96,7 +96,7 @@ func (r *Replica) apply(stored Entry) error {
 	}
 	r.applied = time.Now()
 	r.setTick(cmp.Or(simulated.TickInterval, tickInterval))
-	r.watches.checkAll()
+	r.watches.checkChanged()
 	return nil
 }
 

@@ -19,7 +19,6 @@ type fakeKernel struct {
 
 	onProbe     func() // runs before the next probe; may be nil
 	onSlotSleep func() // runs before the next sleep in a slot; may be nil
-	afterWake   func() // runs before the next wake returns; may be nil
 }
 
 type fakeSleeper struct {
@@ -74,7 +73,6 @@ func (s fakeSystem) sleep(word *atomic.Uint32, value uint32, limit time.Duration
 func (s fakeSystem) wake(word *atomic.Uint32, old uint32, count int) (woken int) {
 	s.system.wake(word, old, count) // for the short waits
 	k := s.kernel
-	defer k.takeHook(&k.afterWake)()
 	k.end(func(sleeper *fakeSleeper) bool {
 		if sleeper.offset != offsetOf(word) || sleeper.client == k.stopped || woken == count {
 			return false

@@ -1,164 +1,162 @@
 package file
 
 import (
-	"math"
-	"slices"
 	"time"
 
-	"github.com/eventbroker/eventbroker/broker/internal/remote"
+	"github.com/eventbroker/eventbroker/broker/internal/stopwatch"
 )
 
 // Another process can wake a thread only through a word of the shared page, and a thread can sleep on only one word.
-// But a connection may have many watches. So all its watches with the same [remote.WakeUp] share one listener, which
-// sleeps for them. When it is woken, it replays the new calls, and [client.checkWatches] wakes the watches.
+// But a connection may have thousands of watches. So it has one listener, a goroutine that sleeps for all of them in
+// the connection's [waitQueue]. When it is woken, it replays the new calls, and [client.checkWatches] wakes the watches.
 //
-// For example, a process has eight idle workers in a group ordered by key. Their eight watches share one listener in a
-// [waitSlot]. A second listener waits for control changes in a [waitQueue].
+// For example, a process has 250 idle services. The first of them have a [waitSlot], and the others count as slotless.
+// A record for any of them wakes the listener. A record for the service of another process does not.
 //
 // Invariants:
-//   - A connection has at most one listener for each wake-up.
-//   - A listener first announces itself in the shared page, then catches up, and only then sleeps. A writer first
+//   - The listener first announces itself in the shared page, then catches up, and only then sleeps. A writer first
 //     commits, and then searches for sleepers. So the listener sees the change, or the writer sees the listener.
-//   - A connection with a wait slot also has a listener for control changes. These changes wake no slot, and only the
-//     listeners in wait queues make the checks of watchdog.go.
+//   - The listener runs while the connection has a sleeping watch or a wait slot.
 
-// A listener is a goroutine, or a caller's thread, that sleeps in the shared page. It has a [waitSlot] if it waits for
-// records and a slot is free. Otherwise it sleeps in a [waitQueue]. The mu of its connection guards the fields that
-// change.
+// fullCheckInterval is about how long a waiting connection goes without checking all its watches. A call has wake-up times
+// only for its own topic, so they miss the rare record that a member can take because of a call to another topic.
+const fullCheckInterval = 5 * time.Second
+
+// A listener has the state of that goroutine. The mu of its connection guards it.
 type listener struct {
-	// wakeUp is what the listener waits for. It never changes.
-	wakeUp remote.WakeUp
-	// isNeeded is true while a watch waits for this listener. A goroutine outlives its watches until it next wakes.
-	isNeeded bool
-	// when is the earliest time of these watches. It may be [remote.Never].
-	when int64
-	// spurious counts the consecutive sleeps in a wait queue that have ended at once, and have changed no watch.
+	isRunning bool
+	// slotless and anyChange count the watches that need the connection's bit in these sets of the shared page.
+	slotless, anyChange int
+	// spurious counts the consecutive sleeps that have ended at once, and have changed no watch.
 	spurious int
-
-	// slot is nil for a listener in a wait queue, which does not use the fields below either.
-	slot *waitSlot
-	// caller is the watch whose own thread sleeps in the slot. It is nil if a goroutine sleeps there.
-	caller *watch
-	// armed is when the slot was last armed.
-	armed time.Time
-	// announced is the time that updateSlot has last handled, so that it can skip a repetition. Arming resets it to 0.
-	announced int64
-	// sharesTimer is true if the owner of another slot polls by that time, so these watches set no timer.
-	sharesTimer bool
-}
-
-// find returns the listener for a wake-up, or nil.
-func (w *watchers) find(which remote.WakeUp) *listener {
-	for _, l := range w.listeners {
-		if l.wakeUp == which {
-			return l
-		}
-	}
-	return nil
+	// polled is when the listener has last checked all watches.
+	polled time.Time
+	// watchdogRenewed is when this connection last took or renewed the watchdog's [lease].
+	watchdogRenewed int64
 }
 
 // listenFor makes sure that the changes of other connections reach a watch.
 func (c *client) listenFor(w *watch, now time.Time) error {
-	isNew := w.listener == nil
-	if isNew {
-		w.listener = c.listenerFor(w.wakeUp, w)
-		w.listener.isNeeded = true
+	if !c.listener.isRunning {
+		// This access faults if the lock file was truncated. The caller recovers from that, but a new goroutine would not.
+		queue := c.shared.queueOf(c.session)
+		c.listener.isRunning = true
+		c.listener.polled = now
+		c.users.Go(func() { c.listen(queue) })
 	}
-	if w.listener.slot != nil {
-		c.listenerFor(remote.ControlChange, nil)
+	isNew := !w.isAnnounced
+	if isNew {
+		c.announce(w)
+	}
+	switch l := w.list; {
+	case l != nil && l.caller != nil && l.caller != w:
 		// The thread of another watch sleeps in this slot, and only that thread may arm it. Arming clears the bit
 		// woken, so a thread that has not seen the bit yet would sleep through its wake-up.
-		if w.listener.caller != nil && !w.isListener() {
-			return nil
-		}
-		return c.armSlot(w.listener, now)
-	}
-	if isNew { // a listener replays only for its watches, so it may have skipped a change since the first update
-		return c.update()
+		return nil
+	case l != nil && l.slot != nil:
+		return c.armSlot(l)
+	case isNew:
+		c.joinSets()
+		return c.update() // a change just before the announcement has not woken the listener
 	}
 	return nil
 }
 
-// listenerFor returns the listener for a wake-up, and starts it if necessary. w may be nil unless the wake-up is for
-// records.
-func (c *client) listenerFor(which remote.WakeUp, w *watch) *listener {
-	if l := c.watchers.find(which); l != nil {
-		return l
+// joinSets puts the connection into the sets of the shared page that its watches need. It reports whether the
+// connection was missing, because a writer has removed it.
+func (c *client) joinSets() bool {
+	wasMissing := c.listener.slotless > 0 && c.shared.slotless.add(c.session)
+	return (c.listener.anyChange > 0 && c.shared.anyChange.add(c.session)) || wasMissing
+}
+
+// listen is the goroutine of the listener. In each round it registers, catches up if necessary, and sleeps until a
+// wake-up or its next check; see watchdog.go. It takes mu.
+func (c *client) listen(queue *waitQueue) {
+	var wakeCount uint32
+	var limit time.Duration
+	isQuick := false
+	for slept := false; ; slept = true {
+		_ = c.attempt(func() error {
+			before := wakeCount
+			wakeCount = queue.register(c.session) // first, so that a later change ends the sleep
+			isWoken := c.joinSets() || !slept || wakeCount != before
+			now := time.Now()
+			var isWatchdog bool
+			limit, isWatchdog = c.nextCheck(now)
+			if err := c.checkSlots(now); endsConnection(err) {
+				return err
+			}
+			return c.updateIfNeeded(now, isWatchdog, isWoken)
+		})
+		again, spurious := c.keepListening(isQuick)
+		if !again {
+			return
+		}
+		// In a busy file, each change may wake the listener in vain. After a pause, one replay covers many changes.
+		if spurious > 8 {
+			time.Sleep(time.Millisecond)
+		}
+		began := stopwatch.Now()
+		catchFault(func() { c.system.sleep(&queue.wakeCount, wakeCount, limit) })
+		isQuick = stopwatch.Now()-began < time.Millisecond/2
 	}
-	// This access faults if the lock file was truncated. The caller recovers from that, but a new goroutine would not.
-	queue, name := c.shared.queueFor(which, c.session)
-	l := &listener{wakeUp: which}
-	c.watchers.listeners = append(c.watchers.listeners, l)
-	// Only a session that the file knows gets a slot. Otherwise no connection would free the slot after a crash.
-	if which.IsForRecords() && c.local != nil && c.local.saved.Sessions[remote.Session(c.session)] {
-		l.slot = c.shared.takeSlot(c.session)
-	}
-	switch s := l.slot; {
-	case s == nil:
-		c.users.Go(func() { c.listenInQueue(l, queue, name) })
-	case w.onThread:
-		l.caller = w
-		c.users.Add(1) // until endWatch, so that Close does not unmap the page under the thread
+}
+
+// updateIfNeeded replays only if the local state may lack a change that concerns a watch without a slot, if the
+// watchdog must check for dead processes, or if the file seems faulty. So an idle worker costs little in a busy file.
+func (c *client) updateIfNeeded(now time.Time, isWatchdog, isWoken bool) error {
+	l := &c.listener
+	switch {
+	case now.Sub(l.polled) >= fullCheckInterval:
+		l.polled = now
+		c.watchers.checksAll = true
+	case c.local == nil || c.local.at < c.shared.controlChange.Load():
+	case l.anyChange > 0:
+	case l.slotless > 0 && (isWoken || c.local.at < c.shared.slotlessChange.Load()):
+	case isWatchdog && c.shared.isTimeToReap(now): // in a busy file, the writers have checked already
+	case (isWatchdog || isWoken) && c.checkFile(now) != nil: // a failure is certain only with the write lock
 	default:
-		c.users.Go(func() { c.listenInSlot(l, s) })
+		return nil
 	}
-	return l
+	return c.update()
 }
 
-// removeListener removes a listener and frees its slot. It wakes the remaining watches, which start a new listener.
-func (c *client) removeListener(l *listener) {
-	c.watchers.listeners = slices.DeleteFunc(c.watchers.listeners, func(other *listener) bool { return other == l })
-	for _, w := range c.watchers.all {
-		if w.listener == l {
-			w.listener = nil
-			w.changed.raise()
-		}
+// keepListening reports whether the listener must go on, and otherwise frees its slots. It also counts spurious
+// wake-ups; isQuick says that the last sleep has ended at once. It takes mu.
+func (c *client) keepListening(isQuick bool) (again bool, spurious int) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	l := &c.listener
+	l.spurious++
+	if !isQuick {
+		l.spurious = 0
 	}
-	if s := l.slot; s != nil {
-		l.slot = nil
-		s.free()
+	isNeeded := len(c.watchers.all) > 0 || len(c.watchers.slotted) > 0
+	if l.isRunning = isNeeded && c.closing.Err() == nil && c.failure == nil; !l.isRunning {
+		catchFault(func() { c.freeSlotsIf(func(l *waitList) bool { return l.caller == nil }) })
 	}
+	return l.isRunning, l.spurious
 }
 
-// updateListeners tells the listeners and their slots what the watches wait for.
-func (c *client) updateListeners() {
-	all := &c.watchers
-	for _, l := range all.listeners {
-		l.isNeeded = false
-		l.when = remote.Never
-	}
-	for _, w := range all.all {
-		if l := w.listener; l != nil && w.when != 0 {
-			l.isNeeded = true
-			l.when = min(l.when, w.when)
-		}
-	}
-	for _, l := range all.listeners {
-		if l.slot != nil {
-			c.updateSlot(l)
-		}
-	}
-}
-
-// wakeWatchers wakes all watches and listeners, because the connection closes or ends.
+// wakeWatchers wakes all watches and the listener, because the connection closes or ends.
 func (c *client) wakeWatchers() {
 	for _, w := range c.watchers.all {
 		w.changed.raise()
 	}
-	if !catchFault(c.wakeListeners) {
+	if !catchFault(c.wakeSleepers) {
 		_ = c.lockFile.Truncate(pageSize) // another program has cut the page off, and a wake-up needs it
-		catchFault(c.wakeListeners)
+		catchFault(c.wakeSleepers)
 	}
 }
 
-// wakeListeners ends the sleep of each listener. In a wait queue it wakes all sleepers, because it cannot choose one.
-func (c *client) wakeListeners() {
-	for _, l := range c.watchers.listeners {
-		if l.slot != nil {
+// wakeSleepers wakes the threads of this connection that sleep in the shared page.
+func (c *client) wakeSleepers() {
+	for _, l := range c.watchers.slotted {
+		if l.caller != nil {
 			c.interruptSlot(l)
-		} else {
-			queue, _ := c.shared.queueFor(l.wakeUp, c.session)
-			queue.wake(c.system, math.MaxInt32)
 		}
+	}
+	if c.listener.isRunning {
+		c.shared.queueOf(c.session).wake(c.system)
 	}
 }

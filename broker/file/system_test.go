@@ -1,7 +1,6 @@
 package file
 
 import (
-	"math"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -42,7 +41,7 @@ func TestSystem_AWakeUpEndsAllWaits(t *testing.T) {
 	for range sleepers {
 		_, c := connect(t, path, Options{}, small(&fakeDisk{}))
 		all.Go(func() {
-			word := &c.shared.anyChange.wakeCount
+			word := &c.shared.queues[0].wakeCount
 			for turn := range uint32(turns) {
 				for word.Load() == turn {
 					c.system.wait(word, turn, time.Hour)
@@ -52,7 +51,7 @@ func TestSystem_AWakeUpEndsAllWaits(t *testing.T) {
 		})
 	}
 	for turn := range int64(turns) {
-		waker.shared.anyChange.wake(waker.system, math.MaxInt32)
+		waker.shared.queues[0].wake(waker.system)
 		eventually(t, "all sleepers wake", func() bool { return woken.Load() == (turn+1)*sleepers })
 	}
 	all.Wait()

@@ -103,8 +103,14 @@ func (r *waitingRoom) awaitSleep(w *waitingWorker) {
 		c.mu.Lock()
 		defer c.mu.Unlock()
 		all := &c.watchers
-		waits := len(all.all) == 1 && all.all[0].listener != nil && all.all[0].when != 0
-		return waits && len(r.kernel.limitsOf(c)) == len(all.listeners)
+		if len(all.all) != 1 || !all.all[0].isAnnounced || all.all[0].when == 0 {
+			return false
+		}
+		threads := 1
+		if all.all[0].sleepsInSlot() {
+			threads++
+		}
+		return len(r.kernel.limitsOf(c)) == threads
 	})
 }
 
@@ -247,7 +253,7 @@ func TestWaitSlot_AnotherWaitDoesNotUndoTheEndOfAWait(t *testing.T) {
 	eventually(t, "the second member waits", func() bool {
 		w.client.mu.Lock()
 		defer w.client.mu.Unlock()
-		return len(w.client.watchers.all) == 2 && w.client.watchers.all[1].listener != nil
+		return len(w.client.watchers.all) == 2 && w.client.watchers.all[1].isAnnounced
 	})
 	close(goesOn)
 	assert.Empty(t, receive(t, w.taken, "the cancelled wait ends"))
@@ -276,34 +282,71 @@ func TestWaitSlot_ARecordDuringAReplayIsNotMissed(t *testing.T) {
 		r.page.reaped.Store(0) // so the worker checks for dead processes just after its replay
 		r.kernel.locked(func() { r.kernel.onProbe = func() { must(r.sender.Publish("t", 0, "x")) } })
 		r.kernel.locked(func() { r.kernel.stopped = nil })
-		r.kernel.end(func(s *fakeSleeper) bool { return s.limit > time.Second }) // only the sleep in the slot
+		inSlot := slices.Max(r.kernel.limitsOf(w.client)) // of the caller's thread, or else of the listener
+		r.kernel.end(func(s *fakeSleeper) bool { return s.limit == inSlot })
 		assert.Equal(t, "x", r.take(w).Payload)
 	}, event.ByPartition, event.ByKey)
 }
 
-// The connection of an abandoned wait still sleeps in the queue, and is the first there. It passes the wake-up on
-// before the sender has returned from the kernel.
-func TestWaitQueue_WakesOneConnectionThatWaits(t *testing.T) {
-	r := newWaitingRoom(t, event.ByKey, false)
+// takeAllSlots leaves no slot to the workers.
+func (r *waitingRoom) takeAllSlots() {
 	for range r.page.slots {
 		r.page.takeSlot(firstSession)
 	}
-	gone, first := r.join("t", "g", "gone"), r.join("t", "g", "first")
-	r.wait(gone, first, r.join("t", "g", "second"))
-	gone.cancel()
-	require.Empty(t, receive(t, gone.taken, "the wait ends"))
-	r.kernel.locked(func() {
-		r.kernel.afterWake = func() {
-			eventually(t, "the abandoned listener ends", func() bool {
-				gone.client.mu.Lock()
-				defer gone.client.mu.Unlock()
-				return len(gone.client.watchers.listeners) == 0
-			})
+}
+
+func TestSlotless_ARecordWakesOnlyTheConnectionsOfItsGroup(t *testing.T) {
+	inWaitingRooms(t, func(t *testing.T, r *waitingRoom) {
+		r.takeAllSlots()
+		w := r.join("t", "g", "m")
+		for i := range 10 {
+			r.join("u", fmt.Sprint("g", i), "idle")
 		}
-	})
-	must(r.sender.Publish("t", 0, "x"))
-	r.take(first)
-	assert.Equal(t, []string{"gone", "first"}, r.woken())
+		r.wait(r.workers...)
+		for range 3 {
+			must(r.sender.Publish("t", 0, "x"))
+			w.ack(r.take(w))
+			r.wait(w)
+			require.Equal(t, []string{"m"}, slices.Compact(r.woken()))
+		}
+	}, event.ByPartition, event.ByKey)
+}
+
+// A wake-up time names only the connection that has joined the member.
+func TestSlotless_ARecordWakesAConnectionThatUsesTheMemberOfAnother(t *testing.T) {
+	inWaitingRooms(t, func(t *testing.T, r *waitingRoom) {
+		r.takeAllSlots()
+		r.join("t", "g", "m")
+		w := r.join("u", "g", "guest")
+		w.consumer = must(must(w.broker.Topic("t")).Consumer("g", "m"))
+		r.wait(w)
+		must(r.sender.Publish("t", 0, "x"))
+		r.take(w)
+	}, event.ByPartition, event.ByKey)
+}
+
+// The first worker has the only slot, and does not run after its wake-up.
+func TestSlotless_AConnectionTakesTheRecordOfAnother(t *testing.T) {
+	for name, rescue := range map[string]func(r *waitingRoom, first, second *waitingWorker){
+		"if the wait is abandoned": func(_ *waitingRoom, first, _ *waitingWorker) { first.cancel() },
+		"with its next check": func(r *waitingRoom, _, second *waitingWorker) {
+			r.page.reaped.Store(time.Now().UnixNano()) // as in a busy file
+			r.kernel.check(second.client)
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := newWaitingRoom(t, event.ByKey, false)
+			first, second := r.join("t", "g", "first"), r.join("t", "g", "second")
+			r.wait(first)
+			r.takeAllSlots()
+			r.wait(second)
+			r.kernel.locked(func() { r.kernel.swallows = true })
+			must(r.sender.Publish("t", 0, "x"))
+			require.Empty(t, r.woken())
+			rescue(r, first, second)
+			assert.Equal(t, "x", r.take(second).Payload)
+		})
+	}
 }
 
 // The first worker does not run after its wake-up.
@@ -448,7 +491,7 @@ func truncateDuringWaits(t *testing.T, onThread bool, shortest time.Duration) (_
 		waited <- err
 	}()
 	eventually(t, "both wait", func() bool {
-		return len(sessionsInSlots(c.shared)) == 2 && c.shared.queues[0].sleeper.Load() != 0
+		return len(sessionsInSlots(c.shared)) == 2 && c.shared.queueOf(c.session).sleeper.Load() != 0
 	})
 	require.NoError(t, os.Truncate(path+"-lock", 0))
 	return b, service, waited

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/futex"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
@@ -15,7 +16,7 @@ import (
 // overview of how the processes wake each other; read it first.
 //
 // For example, a worker finds no record, so the time of its watch is [remote.Never]. Another process sends a record
-// that is delayed until noon, and wakes the watch's [listener]. The listener replays the send, and checkWatches sets
+// that is delayed until noon, and wakes the connection's listener. The listener replays the send, and checkWatches sets
 // the time to noon. The watch sets a timer and returns at noon, and the worker calls next again.
 //
 // Invariants:
@@ -23,58 +24,64 @@ import (
 //   - Each [client.attempt] ends with checkWatches. So the watches see each change of the local state, whichever
 //     goroutine has made or replayed it.
 //   - A cancelled watch passes its wake-up on, because it may be the only watch that was woken for a record.
+//   - Of the watches with [remote.Status.IsQueued], only the first is sure to have the current time. When it ends, the
+//     call of its caller changes their subject, or else endWatch checks the next.
 
 // A watch is one wait for a condition. The mu of its connection guards the fields that change.
 type watch struct {
-	// condition is the encoded argument of [remote.FileMachine.Watch].
-	condition []byte
-	// onThread allows the caller's own thread to be the listener.
+	// encoded is the argument of [remote.Watchable.Watch].
+	encoded []byte
+	// onThread allows the caller's own thread to sleep in a slot.
 	onThread bool
 
-	// due computes from when the condition holds. It reads watchers.local, and is nil until there is a local state.
-	due func() int64
-	// wakeUp names the changes that can alter the result of due.
-	wakeUp remote.WakeUp
-	// when is the last result of due: a time in milliseconds since 1970, [remote.Never], or 0 for "now". Once it is 0,
-	// it stays 0, and the watch returns.
-	when int64
-	// listener sleeps in the shared page for this watch. It is nil until the watch must sleep.
-	listener *listener
-	// changed wakes the caller, unless its thread is the listener.
+	// condition reads watchers.local. It is nil until there is a local state.
+	condition remote.Condition
+	// status is its last result that had subjects.
+	status remote.Status
+	// when is the time of the watch: in milliseconds since 1970, [remote.Never], or 0 for "now". Once it is 0, it stays
+	// 0, and the watch returns.
+	when  int64
+	index int // in watchers.all
+	entry remote.IndexEntry[*watch]
+
+	// isAnnounced is false until the watch must sleep; see [client.announce].
+	isAnnounced bool
+	list        *waitList // nil unless the watch sleeps for records
+	listIndex   int       // in list.waiting, or -1
+	countedIn   *int      // a counter of the [listener], or nil
+
+	// changed wakes the caller, unless its thread sleeps in a slot.
 	changed signal
 	// isAwake is true while the caller holds mu in prepareSleep, where it needs no wake-up.
 	isAwake bool
 }
 
-// isListener reports whether the watch's own thread sleeps in a slot.
-func (w *watch) isListener() bool { return w.listener != nil && w.listener.caller == w }
+// sleepsInSlot reports whether the watch's own thread sleeps in a slot.
+func (w *watch) sleepsInSlot() bool { return w.list != nil && w.list.caller == w }
 
-// watchers holds the watches of a connection, and their listeners.
+// watchers holds the watches of a connection.
 type watchers struct {
-	all []*watch
-	// listeners has at most one listener for each wake-up.
-	listeners []*listener
+	all     []*watch                    // in no order
+	index   remote.WatchIndex[*watch]   // has those whose time is not 0
+	lists   map[remote.WakeUp]*waitList // has those with a slot or a waiting watch
+	slotted []*waitList                 // the lists with a slot
 
-	// local is the local state that load and the due functions of the watches read.
+	// local is the local state that the conditions read.
 	local *localState
-	// controlChange is the position up to which these functions know the control changes. A later control change or a
-	// new local state makes them invalid, and checkWatches replaces them.
-	controlChange int64
-	// load is the result of [remote.FileMachine.Load]. It is nil until a wait slot needs it.
-	load func() int
-
-	// watchdogRenewed is when this connection last took or renewed the watchdog's [lease].
-	watchdogRenewed int64
+	// The next round of checks has the watches of unchecked, or with checksAll all watches, even without a change.
+	unchecked []*watch
+	checksAll bool
+	round     int64
 }
 
 // Watch implements [remote.Client]. It takes its locks itself.
 func (c *client) Watch(ctx context.Context, condition []byte) error {
-	return c.watch(ctx, &watch{condition: condition})
+	return c.watch(ctx, &watch{encoded: condition})
 }
 
 // WatchOnThread implements [remote.FileClient]. It takes its locks itself.
 func (c *client) WatchOnThread(ctx context.Context, condition []byte) error {
-	return c.watch(ctx, &watch{condition: condition, onThread: futex.Supported && !c.tuning.portable})
+	return c.watch(ctx, &watch{encoded: condition, onThread: futex.Supported && !c.tuning.portable})
 }
 
 // watch returns nil when the time of w has come. It fails if ctx or the connection ends. It takes mu.
@@ -82,12 +89,7 @@ func (c *client) watch(ctx context.Context, w *watch) (err error) {
 	w.when = remote.Never
 	w.changed = make(signal, 1)
 	defer func() { c.endWatch(w, err != nil) }()
-	// This update shows whether the watch must sleep at all, and for which wake-up. If its error ends the connection,
-	// prepareSleep returns that error.
-	_ = c.attempt(func() error {
-		c.watchers.all = append(c.watchers.all, w)
-		return c.update()
-	})
+	c.beginWatch(w)
 	for {
 		left, s, err := c.prepareSleep(w)
 		if left <= 0 || err != nil {
@@ -113,7 +115,21 @@ func (c *client) watch(ctx context.Context, w *watch) (err error) {
 	}
 }
 
-// prepareSleep gives the watch a listener, and returns how long it may sleep. An hour means that it needs no timer. s
+// beginWatch adds a watch, and finds out whether it must sleep at all, and for which wake-up. If that ends the
+// connection, prepareSleep returns the error. beginWatch takes mu.
+func (c *client) beginWatch(w *watch) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	all := &c.watchers
+	w.index = len(all.all)
+	all.all = append(all.all, w)
+	_ = c.attemptLocked(func() error {
+		all.unchecked = append(all.unchecked, w)
+		return c.update()
+	})
+}
+
+// prepareSleep announces the watch, and returns how long it may sleep. An hour means that it needs no timer. s
 // is the wait slot in which its own thread must sleep, or nil. prepareSleep takes mu.
 func (c *client) prepareSleep(w *watch) (left time.Duration, s *waitSlot, err error) {
 	c.mu.Lock()
@@ -130,11 +146,11 @@ func (c *client) prepareSleep(w *watch) (left time.Duration, s *waitSlot, err er
 	case c.failure != nil:
 		return 0, nil, c.failure
 	}
-	if w.isListener() {
-		s = w.listener.slot
+	if w.sleepsInSlot() {
+		s = w.list.slot
 	}
 	until := w.when - now.UnixMilli()
-	usesSharedTimer := until > 0 && w.listener != nil && w.listener.sharesTimer
+	usesSharedTimer := until > 0 && w.list != nil && w.list.sharesTimer
 	if w.when == remote.Never || usesSharedTimer {
 		return time.Hour, s, nil
 	}
@@ -150,49 +166,65 @@ func (c *client) sleepOnThread(ctx context.Context, w *watch, s *waitSlot, limit
 		defer c.mu.Unlock()
 		catchFault(func() { c.raise(w) })
 	})()
-	c.sleepIn(s, limit)
+	catchFault(func() { c.system.sleep(&s.owner, c.session, min(limit, fullCheckInterval)) })
 }
 
 // raise wakes the caller of a watch, wherever it sleeps.
 func (c *client) raise(w *watch) {
 	switch {
 	case w.isAwake:
-	case w.isListener():
-		c.interruptSlot(w.listener)
+	case w.sleepsInSlot():
+		c.interruptSlot(w.list)
 	default:
 		w.changed.raise()
 	}
 }
 
-// endWatch removes a watch. isAbandoned says that the caller will not try to take a record, so another connection is
-// woken in its place. endWatch takes mu.
+// endWatch removes a watch. isAbandoned says that the caller will not try to take a record, so another watch is woken
+// in its place. endWatch takes mu.
 func (c *client) endWatch(w *watch, isAbandoned bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.watchers.all = slices.DeleteFunc(c.watchers.all, func(other *watch) bool { return other == w })
-	if w.isListener() {
+	all := &c.watchers
+	all.all[len(all.all)-1].index = w.index
+	all.all = deleteUnordered(all.all, w.index)
+	all.stopWaiting(w)
+	due := w.when
+	w.when = 0 // because unchecked may still have the watch
+	l := w.list
+	hadSlot := w.sleepsInSlot()
+	if hadSlot {
+		l.caller = nil
 		defer c.users.Done()
 	}
-	l := w.listener
-	w.listener = nil
-	if l == nil || c.failure != nil {
-		return
+	if isAbandoned && w.status.IsQueued && c.closing.Err() == nil {
+		all.unchecked = all.index.AppendConcerned(all.unchecked, w.status.Subjects[0])
+		if len(all.unchecked) > 0 {
+			_ = c.attemptLocked(func() error { return nil })
+		}
 	}
-	catchFault(func() {
-		c.updateListeners()
-		t := remote.WakeUpTime{WakeUp: l.wakeUp, Due: w.when}
-		// The slot may know of a record that the local state lacks. This read must follow updateListeners, because
-		// until then other connections can still count on the slot.
-		if l.slot != nil {
-			t.Due = min(t.Due, l.slot.due.Load())
-		}
-		if l.caller == w {
-			c.removeListener(l)
-		}
-		if isAbandoned && l.wakeUp.IsForRecords() {
-			c.shared.wake(t, c.system)
-		}
-	})
+	if l != nil && c.failure == nil {
+		catchFault(func() { c.leaveList(l, due, hadSlot, isAbandoned) })
+	}
+}
+
+// leaveList follows the end of a watch with this time. hadSlot says that its thread has slept in the list's slot.
+func (c *client) leaveList(l *waitList, due int64, hadSlot, isAbandoned bool) {
+	c.updateSlots()
+	if l.slot != nil {
+		// The slot may know of a record that the local state lacks. This read must follow updateSlots, because until
+		// then other connections can still count on the slot.
+		due = min(due, l.slot.due.Load())
+	}
+	switch {
+	case hadSlot && l.isNeeded() && c.closing.Err() == nil:
+		c.interruptSlot(l) // so that the listener takes the slot over
+	case hadSlot:
+		c.freeSlotsIf(func(other *waitList) bool { return other == l })
+	}
+	if isAbandoned {
+		c.wake(remote.WakeUpTime{WakeUp: l.wakeUp, Due: due, Claimants: allSessions}, time.Now().UnixMilli())
+	}
 }
 
 // update brings the local state up to date. It first tries without the write lock. That can fail in a healthy file,
@@ -204,52 +236,70 @@ func (c *client) update() error {
 	return c.locked(func() error { return c.prepare(time.Now()) })
 }
 
-// checkWatches computes the time of each watch from the local state, and wakes the watches whose time has changed.
+// checkWatches checks the watches whose subjects have changed.
 func (c *client) checkWatches() {
 	all := &c.watchers
-	if len(all.all) == 0 && all.local == nil {
+	if len(all.all) == 0 {
+		all.local = nil // so that an old state can be garbage collected
+		all.unchecked = nil
 		return
 	}
-	defer c.updateListeners()
-	if len(all.all) == 0 && all.local != c.local {
-		all.local = nil // so that the old state can be garbage collected
-		all.load = nil
-		return
-	}
+	defer c.updateSlots()
 	// A checkpoint or a failed change has dropped the local state, but the watches need one.
 	if c.local == nil && c.recovering(c.catchUp) != nil {
+		all.unchecked = nil // the next local state is new
 		return
 	}
-	// A control change counts only when the local state has replayed it.
-	controlChange := min(c.shared.controlChange.Load(), c.local.at)
-	isOutdated := all.local != c.local || all.controlChange < controlChange
-	if isOutdated {
+	changes := c.local.machine.TakeChanges()
+	if all.local != c.local {
 		all.local = c.local
-		all.controlChange = controlChange
-		all.load = nil
-	}
-	for _, w := range all.all {
-		if w.when == 0 || (w.wakeUp == remote.ControlChange && !isOutdated) {
-			continue
-		}
-		if when := c.dueOf(w, isOutdated); when != w.when {
-			w.when = when
-			c.raise(w)
-			if w.listener != nil {
-				w.listener.spurious = 0
-			}
+		all.checksAll = true
+		for _, w := range all.all {
+			w.condition = nil
 		}
 	}
+	if changes.All || all.checksAll {
+		all.unchecked = append(all.unchecked, all.all...)
+	} else {
+		for _, subject := range changes.Subjects {
+			all.unchecked = all.index.AppendConcerned(all.unchecked, subject)
+		}
+	}
+	all.checksAll = false
+	all.round++
+	for _, w := range all.unchecked {
+		if w.when != 0 {
+			c.check(w)
+		}
+	}
+	all.unchecked = slices.Delete(all.unchecked, 0, len(all.unchecked))
 }
 
-// dueOf returns the time of a watch. It returns 0 if the watch now needs another wake-up than its listener has, for
-// example because its member has left. The watch then ends, and its caller begins a new one.
-func (c *client) dueOf(w *watch, isOutdated bool) int64 {
-	if w.due == nil || isOutdated {
-		w.due, w.wakeUp = c.local.machine.Watch(w.condition)
-		if w.listener != nil && w.listener.wakeUp != w.wakeUp {
-			return 0
+// check computes the time of a watch from the local state, and wakes the watch if that time has changed.
+func (c *client) check(w *watch) {
+	all := &c.watchers
+	if w.condition == nil {
+		w.condition = c.local.machine.Watch(codec.Latest, w.encoded)
+	}
+	status := w.condition()
+	// If the writers would no longer find the watch, it ends, and its caller begins a new one.
+	if w.isAnnounced && (status.WakeUp != w.status.WakeUp || status.Claimant != w.status.Claimant) {
+		status.Due = 0
+	}
+	if status.Subjects[0] != nil {
+		w.status = status
+	}
+	if status.Due == 0 {
+		all.stopWaiting(w)
+	} else {
+		all.index.Put(w, &w.entry, &status)
+		if l := w.list; l != nil && (l.round != all.round || status.Due < l.when) {
+			l.when, l.round = status.Due, all.round
 		}
 	}
-	return w.due()
+	if status.Due != w.when {
+		w.when = status.Due
+		c.raise(w)
+		c.listener.spurious = 0
+	}
 }

@@ -5,22 +5,22 @@ import "time"
 // Some events send no wake-up: a process dies or is stopped, or another program changes the file. Only a periodic check
 // finds them, but frequent checks by every idle process would waste CPU. So one waiting connection, the watchdog, holds
 // a [lease] and checks after each checkInterval. The others wake less often, and take over if the lease has expired.
-// The checks run in [client.listenInQueue].
+// The checks run in [client.listen].
 //
 // For example, the watchdog A checks at 0 ms, and is then killed while it holds a record. B wakes at 150 ms, finds the
 // lease valid, and sleeps for 300 ms. At 450 ms it takes the lease and ends A's session, which gives the record back.
 //
 // Invariants:
-//   - Each waiting connection has a listener in a wait queue, which sleeps for at most slowCheckInterval.
+//   - Each waiting connection has a listener, which sleeps for at most slowCheckInterval.
 //   - That sleep also ends within half a second after the watchdog's last check (FI-05).
 
-// slowCheckInterval is the longest sleep in a wait queue. It leaves time to take a record within half a second after
+// slowCheckInterval is the longest sleep of a listener. It leaves time to take a record within half a second after
 // its wake-up was lost.
 const slowCheckInterval = 400 * time.Millisecond
 
-// nextCheck returns how long a listener in a wait queue may sleep. It takes or renews the watchdog's lease if it can.
+// nextCheck returns how long the listener may sleep. It takes or renews the watchdog's lease if it can.
 func (c *client) nextCheck(now time.Time) (limit time.Duration, isWatchdog bool) {
-	isWatchdog, age := c.shared.watchdog.take(&c.watchers.watchdogRenewed, now, checkInterval)
+	isWatchdog, age := c.shared.watchdog.take(&c.listener.watchdogRenewed, now, checkInterval)
 	if isWatchdog {
 		return checkInterval, true
 	}
@@ -28,36 +28,12 @@ func (c *client) nextCheck(now time.Time) (limit time.Duration, isWatchdog bool)
 	return min(slowCheckInterval, slowCheckInterval+checkInterval/2-age), false
 }
 
-// checkSlots wakes this connection's slots whose record has waited too long, because the process that was woken for it
-// may hang. It also wakes the slots that no watch needs, so that their listeners free them.
-func (c *client) checkSlots(now time.Time) {
-	for _, l := range c.watchers.listeners {
-		if l.slot != nil && (!l.isNeeded || l.slot.due.Load() < now.Add(-2*wakeUpLatency).UnixMilli()) {
-			c.interruptSlot(l)
-		}
-	}
-}
-
-// updateIfNeeded is the update of the listener for control changes. It replays only if the local state is missing or
-// lacks such a change, if the watchdog must check for dead processes, or if the file seems faulty. So an idle worker
-// costs little in a busy file.
-func (c *client) updateIfNeeded(now time.Time, isWatchdog, isWoken bool) error {
-	switch {
-	case c.local == nil || c.local.at < c.shared.controlChange.Load():
-	case isWatchdog && c.shared.isTimeToReap(now): // in a busy file, the writers have checked already
-	case (isWatchdog || isWoken) && c.checkFile(now) != nil: // a failure is certain only with the write lock
-	default:
-		return nil
-	}
-	return c.update()
-}
-
 // alertOthers frees the slots and the watchdog's lease of a connection that has failed. It makes the other waiting
 // connections check the file at once, because the cause may concern them, too.
 func (c *client) alertOthers() {
 	if c.shared.token.Load() == c.token { // otherwise the page was overwritten, and may belong to other connections
 		c.shared.freeSlots(c.session)
-		c.shared.watchdog.giveUp(c.watchers.watchdogRenewed)
+		c.shared.watchdog.giveUp(c.listener.watchdogRenewed)
 	}
-	c.shared.wakeAll(c.system)
+	c.wakeOthers()
 }

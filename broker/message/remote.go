@@ -88,9 +88,11 @@ func NewMachine(maxAttempts int, options broker.Options) (remote.Machine, error)
 	return stateMachine{b}, err
 }
 
-func (stateMachine) Watch(codec.Level, []byte) func() int64 {
-	return func() int64 { return remote.Never }
+func (stateMachine) Watch(codec.Level, []byte) remote.Condition {
+	return func() remote.Status { return remote.Status{Due: remote.Never} }
 }
+
+func (stateMachine) TakeChanges() remote.Changes { return remote.Changes{} }
 
 func (stateMachine) SetPresence(remote.Session, remote.Presence, time.Time, codec.Level) {}
 

@@ -499,6 +499,19 @@ tables:
       - {what: in memory, ours: memory}
       - {what: in a file, ours: file}
 
+  # A service in Go gets one record at a time, beside idle things that it has nothing to do with. With +apart, these
+  # are in a second connection. The sync is off.
+  - name: beside
+    group: files
+    rounds: 3
+    rows:
+      - {what: "CPU for a record beside 250 idle services", ours: beside file services 250 -> cpu, peer: beside file services 25 -> cpu, against: beside 25, at_most: 1.5}
+      - {what: "the same, in another connection", ours: beside file+apart services 250 -> cpu, peer: beside file+apart services 25 -> cpu, against: beside 25, at_most: 1.5}
+      - {what: "CPU for a record beside 2,000 groups", ours: beside file groups 2000 -> cpu, peer: beside file groups 200 -> cpu, against: beside 200, at_most: 1.5}
+      - {what: "CPU for a delivery to each of 2,000 groups", ours: groups file 2000 -> cpu, peer: groups file 200 -> cpu, against: of 200, at_most: 1.5}
+      - {what: "CPU to start each of 400 services in one group", ours: beside file members 400 -> start, peer: beside file members 40 -> start, against: of 40, at_most: 2}
+      - {what: "CPU to stop each of them", ours: beside file members 400 -> stop, peer: beside file members 40 -> stop, against: of 40, at_most: 2}
+
   - name: threads
     page: broker/docs/performance.md
     group: servers

@@ -6,7 +6,7 @@ import "time"
 type Condition struct {
 	Position uint64        // the position that the replica must have reached
 	Wait     time.Duration // how long the replica waits before it answers that the condition does not hold
-	Data     []byte        // the argument of [remote.Machine.Watch]
+	Data     []byte        // the argument of [remote.Watchable.Watch]
 }
 
 // A Query reads the state of one replica, without an entry. The replica answers only if it is healthy,

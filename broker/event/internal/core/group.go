@@ -42,6 +42,11 @@ type group struct {
 func (g *group) revoke(ended, moved uint64) {
 	g.wakeHolders(ended)
 	g.endDeliveries(ended)
+	g.trackRevocation(moved)
+}
+
+// trackRevocation tells a file or a cluster of a revocation.
+func (g *group) trackRevocation(moved uint64) {
 	if g.revocations != nil {
 		g.revocations[g] |= moved
 	}

@@ -296,7 +296,8 @@ func (k *keyState) leave(m *member) {
 	k.release(func(e *entry) bool { return e.holder == m })
 	k.turns.forget(m)
 	m.remove()
-	k.group.revoke(0, 0) // wakes the other members
+	k.group.wakeWatcher() // for the member's records, and because it may have had the timer
+	k.group.trackRevocation(0)
 }
 
 // seek removes all records except the redeliveries from the window, and ends their deliveries (EX-24).

@@ -18,6 +18,7 @@ type member struct {
 	standbyIndex int32 // its index in group.standbys, if it owns no partition
 
 	watches  bool              // a call has begun to sleep since the member was last woken
+	isHolder bool              // [holders] has the member
 	sleepers sleep.Queue       // the calls that wait for its records
 	changes  *rebalanceChanges // nil until a call needs them
 

@@ -12,6 +12,8 @@ import (
 // A deliveryState is the part of a group's state that only Next needs. A group that only polls and acknowledges
 // has none. A redelivery is a dead letter that Redeliver has put before the other records of its partition.
 type deliveryState struct {
+	markedIn int64 // the last round of [marks] that has the group
+
 	progress []partitionProgress // by partition
 
 	dead       deadLetterList           // the dead letters in memory

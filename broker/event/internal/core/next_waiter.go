@@ -87,6 +87,9 @@ func (w *waiter) tryToTake(
 			left = min(left, time.Duration(wait)*time.Millisecond)
 		}
 		m.watch()
+		if k := m.group.keys; k != nil {
+			k.watchers.trackSleep(m, w.want.limit > 0)
+		}
 		return dst, left, false
 	}
 	defer t.wakeNext(m, now)
@@ -113,6 +116,11 @@ func (w *waiter) tryToTake(
 // call would find a record, or a time for which no call has a timer. So a record wakes one call, however many wait.
 func (t *topicState) wakeNext(m *member, now int64) {
 	if !m.sleepers.CanWakeOne() {
+		if k := m.group.keys; k != nil && k.watchers.mayHaveTakers() && !m.sleepers.IsTrying() {
+			if at := t.readyAt(m, now); at <= now || at < k.watchers.nextTimer() {
+				m.group.wakeWatcher()
+			}
+		}
 		return
 	}
 	if at := t.readyAt(m, now); at <= now || at < m.sleepers.NextTimer() {
@@ -126,7 +134,7 @@ func (t *topicState) wakeNext(m *member, now int64) {
 func (m *member) watch() {
 	g := m.group
 	if g.keys != nil && !m.watches {
-		g.keys.watchers = append(g.keys.watchers, m)
+		g.keys.watchers.add(m)
 		g.watched = base.AllPartitions
 	}
 	m.watches = true
@@ -159,7 +167,7 @@ func (g *group) wake(partition int) {
 //go:noinline
 func (g *group) wakeOwner(partition int) {
 	if g.keys != nil {
-		g.wakeWatchers()
+		g.wakeWatcher()
 		return
 	}
 	if owner := g.owner(partition); owner != nil && (g.ready|g.deliveries.toRedeliver)&base.Bit(partition) != 0 {
@@ -168,22 +176,11 @@ func (g *group) wakeOwner(partition int) {
 	}
 }
 
-// wakeWatchers wakes the members of a group ordered by key that wait for a record.
-func (g *group) wakeWatchers() {
-	k := g.keys
-	for _, m := range k.watchers {
-		m.wake()
-	}
-	clear(k.watchers)
-	k.watchers = k.watchers[:0]
-	g.watched = 0
-}
-
 // wakeHolders wakes all members that own partitions or are ordered by key, and the members that hand over these
 // partitions.
 func (g *group) wakeHolders(partitions uint64) {
 	if g.keys != nil {
-		g.wakeWatchers()
+		g.keys.watchers.wakeAll()
 		for _, m := range g.byName {
 			m.wakeAll()
 		}

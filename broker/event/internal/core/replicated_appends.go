@@ -17,7 +17,11 @@ type appendMark struct {
 
 // markAppend notes that the current call gives the partition's next offset to a record. r may be nil.
 func (r *Replicated) markAppend(p *partition) {
-	if r == nil || r.call.Position == 0 {
+	if r == nil {
+		return
+	}
+	r.markNewRecord(p.topic)
+	if r.call.Position == 0 {
 		return
 	}
 	marks := r.appends[p]

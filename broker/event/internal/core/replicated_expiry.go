@@ -67,15 +67,6 @@ func (r *Replicated) expireSenders() bool {
 	return len(late) > 0
 }
 
-// ExpiryDue is for a client whose sender has [base.Sent.NeedsExpiry]; see [Replicated.SenderDue]. It may be too early.
-func (r *Replicated) ExpiryDue() int64 {
-	due := min(r.firstDeadline, base.Never-stopTime) + stopTime
-	if r.Broker.budget != nil {
-		due = min(due, r.firstPeriodEnd)
-	}
-	return due
-}
-
 // pauseBatches makes the waiting batches of the session reserve no room, or reserve it again. It reports whether the
 // session has such a batch.
 func (r *Replicated) pauseBatches(isPaused bool) (found bool) {

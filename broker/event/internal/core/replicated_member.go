@@ -55,6 +55,10 @@ func (r *Replicated) claimMember(m base.Member, isNew bool) {
 		claim.Joined = g.claims.Members[m.Name].Joined
 	}
 	g.claims.Members[m.Name] = claim
+	if k := g.keys; k != nil && k.claimants != 0 {
+		k.claimants |= remote.SetOf(claim.Session)
+	}
+	r.holders.add(g.byName[m.Name])
 	r.processes.add(&r.call, &r.Estimate)
 	g.claims.Changed = r.number
 	g.beginCounters(r)
@@ -104,6 +108,9 @@ func (r *Replicated) Poll(
 		return nil, 0, err
 	}
 	records, need, err = c.Poll(dst, maxRecords, room)
+	if len(records) > 0 {
+		r.holders.add(c.cached)
+	}
 	for i := range records {
 		r.claimDelivery(c.cached.group, records[i].Partition, 0)
 	}
@@ -139,6 +146,7 @@ func (r *Replicated) Next(
 		return result, err
 	}
 	taker := c.cached
+	r.holders.add(taker)
 	result.Quarantined = t.quarantined(taker.group)
 	for i := range taken.Records {
 		last := r.claimDelivery(taker.group, taken.Records[i].Partition, taken.Records[i].Delivery)

@@ -8,6 +8,7 @@ import (
 // MoveWaits follows a clock that was set by this much (FI-11). Back-offs, hand-overs, senders, ids, histories and the
 // option Delay keep the time that they had left, and NotBefore keeps its point in time. MoveWaits is no call.
 func (r *Replicated) MoveWaits(by time.Duration) {
+	r.marks.markAll()
 	step := by.Milliseconds()
 	r.call.Time = r.call.Time.Add(by)
 	r.call.now = max(r.call.Time.UnixMilli(), 0)

@@ -81,6 +81,7 @@ func (r *Replicated) setPresenceIn(g *group, presence remote.Presence) {
 // Pause extends the deadlines of all deliveries by an outage of the cluster, in which no worker could settle (CL-06).
 // It needs neither Begin nor End.
 func (r *Replicated) Pause(outage time.Duration) {
+	r.marks.markAll()
 	for g := range r.Broker.topics.allGroups {
 		for _, e := range g.keys.inFlightWhere(func(*entry) bool { return true }) {
 			e.Claim.Paused += outage.Milliseconds()

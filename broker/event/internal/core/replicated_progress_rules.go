@@ -24,6 +24,7 @@ func (r *Replicated) beginProgressRules() {
 		return
 	}
 	r.progressRules = true
+	r.marks.markAll()
 	for g := range r.Broker.topics.allGroups {
 		if g.keys != nil {
 			g.keys.isWidened = true

@@ -433,12 +433,12 @@ func TestReplicated_GivesACallTheNearestValidTime(t *testing.T) {
 	}
 }
 
-func TestReplicated_AnyChangeWakesAMemberThatIsGone(t *testing.T) {
+func TestReplicated_TheWatchOfAMemberThatIsGoneEnds(t *testing.T) {
 	r := newReplica(t, 1, 1)
 	m := r.join(1, "g", "m", base.Rules{})
 	r.leave(m)
-	assert.Equal(t, remote.AnyChange, r.WakeUpFor(m))
-	assert.Equal(t, remote.AnyChange, r.WakeUpFor(base.Member{Topic: "t", Group: "unknown", Name: "m"}))
+	assert.Zero(t, r.RecordStatus(m, true))
+	assert.Zero(t, r.RecordStatus(base.Member{Topic: "t", Group: "unknown", Name: "m"}, true))
 }
 
 func TestReplicated_AQueryHasItsOwnTime(t *testing.T) {

@@ -3,6 +3,7 @@ package core
 import (
 	"hash/fnv"
 	"math/bits"
+	"slices"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
@@ -10,16 +11,12 @@ import (
 
 // The methods in this file tell a file which of its processes to wake. They are no calls, and change no result.
 
-// WakeUpFor returns the wake-up for the member's records. In a group ordered by key, all members have the same.
-func (r *Replicated) WakeUpFor(m base.Member) remote.WakeUp {
-	t, g := r.Broker.topics.findGroup(m.Topic, m.Group)
-	switch {
-	case g == nil || g.byName[m.Name] == nil:
-		return remote.AnyChange
-	case g.keys != nil:
+// wakeUpFor returns the wake-up for the member's records. In a group ordered by key, all members have the same.
+func (t *topicState) wakeUpFor(m *member) remote.WakeUp {
+	if g := m.group; g.keys != nil {
 		return cachedWakeUp(&g.keys.wakeUp, t.name, g.name, "")
 	}
-	return cachedWakeUp(&g.byName[m.Name].wakeUp, t.name, g.name, m.Name)
+	return cachedWakeUp(&m.wakeUp, t.name, m.group.name, m.name)
 }
 
 // cachedWakeUp returns the wake-up of these names. It must stay the same, because processes of several versions share a
@@ -34,20 +31,24 @@ func cachedWakeUp(cache *remote.WakeUp, topic, group, member string) remote.Wake
 }
 
 // AppendWakeUpTimes appends a wake-up time for each group ordered by key, and for each other member that has a record
-// to take, now or later. They belong to the topic of [Call.Topic].
+// to take, now or later. They belong to the topic of [Call.Topic], or to one group if the call has concerned no other.
 func (r *Replicated) AppendWakeUpTimes(dst []remote.WakeUpTime) []remote.WakeUpTime {
 	t := r.topic
 	if t == nil {
 		return dst
 	}
-	for _, g := range t.groups {
-		if g.keys != nil {
+	groups := t.groupList
+	if s := &r.scope; s.reach == ReachesGroup && s.group != nil {
+		groups = groupList{s.group}
+	}
+	for _, g := range groups {
+		if g.keys != nil && len(g.byName) > 0 {
 			dst = append(dst, t.wakeUpTimeByKey(g))
-			continue
 		}
 		for _, m := range g.owners {
 			if due := t.recordDue(m); due != base.Never {
-				dst = append(dst, remote.WakeUpTime{WakeUp: cachedWakeUp(&m.wakeUp, t.name, g.name, m.name), Due: due})
+				claimant := remote.SetOf(m.session())
+				dst = append(dst, remote.WakeUpTime{WakeUp: t.wakeUpFor(m), Due: due, Claimants: claimant})
 			}
 		}
 	}
@@ -57,7 +58,13 @@ func (r *Replicated) AppendWakeUpTimes(dst []remote.WakeUpTime) []remote.WakeUpT
 // wakeUpTimeByKey has the recordDue of all members, unless [Isolation.ConcernsAllMembers] is true.
 func (t *topicState) wakeUpTimeByKey(g *group) remote.WakeUpTime {
 	k := g.keys
-	wakeUpTime := remote.WakeUpTime{WakeUp: cachedWakeUp(&k.wakeUp, t.name, g.name, ""), Due: base.Never}
+	if k.claimants == 0 {
+		for _, claim := range g.claims.Members {
+			k.claimants |= remote.SetOf(claim.Session)
+		}
+	}
+	wakeUp := cachedWakeUp(&k.wakeUp, t.name, g.name, "")
+	wakeUpTime := remote.WakeUpTime{WakeUp: wakeUp, Due: base.Never, Claimants: k.claimants}
 	if g.isPaused() {
 		return wakeUpTime
 	}
@@ -65,22 +72,39 @@ func (t *topicState) wakeUpTimeByKey(g *group) remote.WakeUpTime {
 	return wakeUpTime
 }
 
-// Load returns a function that counts the deliveries of the members that the session has now.
-func (r *Replicated) Load(session remote.Session) func() int {
-	var members []*member
-	for g := range r.Broker.topics.allGroups {
-		for name, claim := range g.claims.Members {
-			if m := g.byName[name]; m != nil && claim.Session == session {
-				members = append(members, m)
+// holders has the members of one session that may hold a record, so that its load reads no idle member.
+type holders struct {
+	session remote.Session
+	members []*member
+}
+
+// add lists the member if it belongs to the session. h may be nil.
+func (h *holders) add(m *member) {
+	if h != nil && !m.isHolder && m.session() == h.session {
+		m.isHolder = true
+		h.members = append(h.members, m)
+	}
+}
+
+// Load counts the deliveries of the session's members. It is quick if the last call of Load had the same session.
+func (r *Replicated) Load(session remote.Session) (count int) {
+	if r.holders == nil || r.holders.session != session {
+		r.holders = &holders{session: session}
+		for g := range r.Broker.topics.allGroups {
+			for _, m := range g.byName {
+				m.isHolder = false
+				r.holders.add(m)
 			}
 		}
 	}
-	return func() (count int) {
-		for _, m := range members {
-			if g := m.group; g != nil {
-				count += int(m.held) + bits.OnesCount64(g.deliveries.heldBy(m)&g.inFlight)
-			}
+	r.holders.members = slices.DeleteFunc(r.holders.members, func(m *member) bool {
+		held := 0
+		if g := m.group; g != nil && m.session() == session {
+			held = int(m.held) + bits.OnesCount64(g.deliveries.heldBy(m)&g.inFlight)
 		}
-		return count
-	}
+		count += held
+		m.isHolder = held > 0
+		return !m.isHolder
+	})
+	return count
 }

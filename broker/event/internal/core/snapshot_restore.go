@@ -14,6 +14,7 @@ import (
 // The numbers of calls and deliveries never decrease, because clients may still know them.
 func (r *Replicated) Restore(state *stored.State) {
 	b := &r.Broker
+	r.marks.markAll()
 	r.number = max(r.number, state.Stamp)
 	b.lastDelivery.Store(max(b.lastDelivery.Load(), state.Deliveries))
 	for name, saved := range state.Topics {
@@ -262,6 +263,7 @@ func restoreDeliveries(saved *stored.Group) *deliveryState {
 		outdated[delivery] = true
 	}
 	return &deliveryState{
+		0, // markedIn
 		progress,
 		dead,
 		nil, // RestoreFile sets deadOnDisk

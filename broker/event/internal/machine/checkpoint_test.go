@@ -212,8 +212,7 @@ func TestFileMachine_AFullDiskLetsDueRecordsEnterOnlyAnEmptyPartition(t *testing
 	f := newSavedFile(t, 1, base.ByPartition)
 	due := func() int64 {
 		c := protocol.Call{Op: "next", Topic: "t", Group: "g", Member: "m"}
-		due, _ := f.saved.Watch(codec.Latest.Append(nil, c))
-		return due()
+		return f.saved.Watch(codec.Latest, codec.Latest.Append(nil, c))().Due
 	}
 	stillDelayed := func() int {
 		var status base.TopicStatus

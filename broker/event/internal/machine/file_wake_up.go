@@ -2,23 +2,10 @@ package machine
 
 import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
-	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-func (m *fileMachine) Watch(condition []byte) (due func() int64, which remote.WakeUp) {
-	c := new(protocol.Call)
-	_ = codec.Latest.Decode(condition, c) // any condition is harmless
-	switch c.Op {
-	case protocol.Ownership.Name:
-		which = remote.ControlChange
-	case protocol.Next.Name:
-		which = m.core.WakeUpFor(c.NamedMember())
-	}
-	return m.watch(c), which
-}
-
-func (m *fileMachine) Load(session remote.Session) func() int { return m.core.Load(session) }
+func (m *fileMachine) Load(session remote.Session) int { return m.core.Load(session) }
 
 var controlChange = []remote.WakeUpTime{{WakeUp: remote.ControlChange}}
 

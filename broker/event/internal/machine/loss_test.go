@@ -203,7 +203,7 @@ func (x *trial) group(name string) *stored.Group { return new(x.state.Topics["t"
 
 // due returns when a client that waits would repeat the call.
 func (x *trial) due(c protocol.Call) int64 {
-	return x.straight.Watch(codec.Latest, codec.Latest.Append(nil, c))()
+	return x.straight.Watch(codec.Latest, codec.Latest.Append(nil, c))().Due
 }
 
 func (x *trial) join(m trialMember, c protocol.Call) {

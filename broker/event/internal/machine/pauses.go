@@ -4,6 +4,7 @@ import (
 	"maps"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // A pause changes neither members nor deliveries, but a service must hear of it, because it may have records ahead
@@ -26,10 +27,10 @@ func (m *stateMachine) trackPause(c *protocol.Call) {
 	m.pauses[groupName{c.Topic, c.Group}] = m.core.Number()
 }
 
-// ownershipDue is for a client that waits for a change or a pause of its group after the call with the number c.Stamp.
-func (m *stateMachine) ownershipDue(c *protocol.Call) int64 {
+// ownershipStatus is for a client that waits for a change or a pause of its group after the call number c.Stamp.
+func (m *stateMachine) ownershipStatus(c *protocol.Call) remote.Status {
 	if m.pauses[groupName{c.Topic, c.Group}] > c.Stamp {
-		return 0
+		return remote.Status{}
 	}
-	return m.core.OwnershipDue(c.NamedMember(), c.Stamp)
+	return m.core.OwnershipStatus(c.NamedMember(), c.Stamp)
 }

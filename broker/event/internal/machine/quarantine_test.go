@@ -159,8 +159,7 @@ func payloadsOf(result base.NextResult) (payloads []string) {
 }
 
 func (f *failingFile) due(op string) int64 {
-	due, _ := f.machine.Watch(encodeFor(protocol.Call{Op: op, Group: "g", Member: "m"}))
-	return due()
+	return f.machine.Watch(codec.Latest, encodeFor(protocol.Call{Op: op, Group: "g", Member: "m"}))().Due
 }
 
 // onlyDamageIsLeft asks both a wait for an idle group and its watch.

@@ -1,6 +1,7 @@
 package machine_test
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"math/bits"
@@ -23,83 +24,100 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
-// A sleeper is a member that waits for a record. Like a file, it keeps its watch until the next control change.
+// A sleeper is a watch. Like a home, it learns a new status only if one of its subjects has changed.
 type sleeper struct {
-	base.Member
-	wakeUp remote.WakeUp
-	due    func() int64
-	known  int64 // the result of due before the current call
+	protocol.Call
+	condition remote.Condition
+	known     remote.Status // from before the current call
 }
 
-// A watchedFile has a sleeper for each member, and checks the wake-up times of each call.
+// A watchedFile has sleepers of all kinds, and checks the changes and the wake-up times of each call.
 type watchedFile struct {
 	machine  remote.FileMachine
 	state    *stored.State
 	sleepers []*sleeper
-	loads    map[remote.Session]func() int
 	seen     map[string]int // how often each kind of wake-up time was needed
 }
 
 const watchingSessions = 3
 
-func nextOf(m base.Member) []byte {
-	return codec.Latest.Append(nil, &protocol.Call{Op: "next", Topic: m.Topic, Group: m.Group, Member: m.Name})
+func statusOfNext(m remote.FileMachine, topic, member string) remote.Status {
+	c := protocol.Call{Op: "next", Topic: topic, Group: "g", Member: member}
+	return m.Watch(codec.Latest, codec.Latest.Append(nil, &c))()
 }
 
 // watch begins all watches anew.
 func (f *watchedFile) watch() {
+	f.machine.TakeChanges()
 	f.sleepers = nil
+	add := func(c protocol.Call) {
+		condition := f.machine.Watch(codec.Latest, codec.Latest.Append(nil, &c))
+		f.sleepers = append(f.sleepers, &sleeper{c, condition, condition()})
+	}
+	for number := range f.state.Senders {
+		add(protocol.Call{Op: "stop_send", Stamp: number})
+	}
+	add(protocol.Call{Op: "expire_sends"})
 	for topic, t := range f.state.Topics {
 		for group, g := range t.Groups {
+			add(protocol.Call{Op: "backlog", Topic: topic, Group: group})
+			add(protocol.Call{Op: "backlog", Topic: topic, Group: group, UntilDelayed: true, UntilBackoff: true})
 			for name := range g.Members {
-				s := &sleeper{Member: base.Member{Topic: topic, Group: group, Name: name}}
-				s.due, s.wakeUp = f.machine.Watch(nextOf(s.Member))
-				s.known = s.due()
-				f.sleepers = append(f.sleepers, s)
+				add(protocol.Call{Op: "next", Topic: topic, Group: group, Member: name})
+				add(protocol.Call{Op: "next", Topic: topic, Group: group, Member: name, Count: 1})
+				add(protocol.Call{Op: "ownership", Topic: topic, Group: group, Member: name, Stamp: f.state.Stamp})
 			}
 		}
-	}
-	f.loads = map[remote.Session]func() int{}
-	for session := remote.Session(1); session <= watchingSessions; session++ {
-		f.loads[session] = f.machine.Load(session)
 	}
 }
 
-// follow checks the outcome of a change of a topic.
-func (f *watchedFile) follow(out remote.Outcome, topic string, now int64) error {
+// follow checks the outcome of a call.
+func (f *watchedFile) follow(out remote.Outcome, c *protocol.Call, now int64) error {
 	f.state = stateOf(f.machine)
-	if slices.Contains(out.WakeUpTimes, remote.WakeUpTime{WakeUp: remote.ControlChange}) {
-		f.watch()
-		return f.checkLoads()
-	}
+	changes := f.machine.TakeChanges()
+	isControl := slices.Contains(out.WakeUpTimes, remote.WakeUpTime{WakeUp: remote.ControlChange})
 	for _, s := range f.sleepers {
-		due := max(s.due(), now)
-		isEarlier := due < max(s.known, now)
-		s.known = due
-		if _, wakeUp := f.machine.Watch(nextOf(s.Member)); wakeUp != s.wakeUp {
-			return fmt.Errorf("%v has another wake-up without a control change", s.Member)
+		status := s.condition()
+		isEarlier := max(status.Due, now) < max(s.known.Due, now)
+		isChanged := func(subject remote.Subject) bool { return slices.Contains(changes.Subjects, subject) }
+		if isEarlier && !changes.All && !slices.ContainsFunc(s.known.Subjects[:], isChanged) {
+			return fmt.Errorf("%+v is due earlier, at %d, without a change of its subjects", s.Call, status.Due)
 		}
-		wakeUpTime := remote.WakeUpTime{Due: remote.Never}
-		isForSleeper := func(a remote.WakeUpTime) bool { return a.WakeUp == s.wakeUp }
-		if i := slices.IndexFunc(out.WakeUpTimes, isForSleeper); i >= 0 {
-			wakeUpTime = out.WakeUpTimes[i]
-		}
-		switch woken := max(wakeUpTime.Due, now); {
-		case s.Topic != topic && woken != remote.Never:
-			return fmt.Errorf("%v of another topic has the wake-up time %+v", s.Member, wakeUpTime)
-		case s.Topic != topic || out.Effect <= remote.Counted: // neither changes what a member can take
-			if isEarlier {
-				return fmt.Errorf("%v is due earlier, at %d, without a wake-up time", s.Member, due)
+		if s.Op == "next" && !isControl {
+			if err := f.checkWakeUpTime(s, &status, &out, c, now); err != nil {
+				return fmt.Errorf("%+v %w", s.Call, err)
 			}
-		// Each change repeats the wake-up times, because the call of one woken process must wake the next.
-		case woken != due:
-			return fmt.Errorf("%v is due at %d, but has the wake-up time %+v", s.Member, due, wakeUpTime)
-		case isEarlier:
-			order := orderOf(f.state.Topics[topic].Groups[s.Group])
-			f.seen[fmt.Sprintf("by %v, later %t", order, due > now)]++
 		}
 	}
-	return f.checkLoads()
+	f.watch()
+	return f.checkLoad()
+}
+
+// checkWakeUpTime checks what a call that is no control change tells the process of a member.
+func (f *watchedFile) checkWakeUpTime(
+	s *sleeper, status *remote.Status, out *remote.Outcome, c *protocol.Call, now int64,
+) error {
+	if status.WakeUp != s.known.WakeUp || status.Claimant != s.known.Claimant {
+		return errors.New("has another wake-up without a control change")
+	}
+	due := max(status.Due, now)
+	isEarlier := due < max(s.known.Due, now)
+	// Each change repeats the wake-up time of its group, because the call of one woken process must wake the next.
+	isOwn := s.Topic == c.Topic && s.Group == c.Group && out.Effect > remote.Counted
+	i := slices.IndexFunc(out.WakeUpTimes, func(a remote.WakeUpTime) bool { return a.WakeUp == status.WakeUp })
+	if i < 0 {
+		if isEarlier || (isOwn && due != remote.Never) {
+			return fmt.Errorf("is due at %d without a wake-up time", due)
+		}
+		return nil
+	}
+	if t := out.WakeUpTimes[i]; max(t.Due, now) != due || t.Claimants&remote.SetOf(status.Claimant) == 0 {
+		return fmt.Errorf("is due at %d, but has the wake-up time %+v", due, t)
+	}
+	if isEarlier {
+		f.seen[fmt.Sprintf("by %v, later %t", orderOf(f.state.Topics[s.Topic].Groups[s.Group]), due > now)]++
+	}
+	return nil
 }
 
 func orderOf(g stored.Group) base.Order {
@@ -109,18 +127,16 @@ func orderOf(g stored.Group) base.Order {
 	return base.ByPartition
 }
 
-// checkLoads counts the deliveries in the stored form of the state. The session n has only members with the name mn.
-func (f *watchedFile) checkLoads() error {
+// checkLoad counts the deliveries in the stored form of the state. The session 1 has only members with the name m1.
+func (f *watchedFile) checkLoad() error {
 	held := map[string]int{}
 	for _, t := range f.state.Topics {
 		for _, g := range t.Groups {
 			countDeliveries(held, &g)
 		}
 	}
-	for session, load := range f.loads {
-		if want := held[fmt.Sprint("m", session)]; load() != want {
-			return fmt.Errorf("session %d holds %d records, but has the load %d", session, want, load())
-		}
+	if load := f.machine.Load(1); load != held["m1"] {
+		return fmt.Errorf("the session holds %d records, but has the load %d", held["m1"], load)
 	}
 	return nil
 }
@@ -180,10 +196,10 @@ func TestFileMachine_WakeUpTimesTellWhenMembersHaveRecords(t *testing.T) {
 			e.NoRoom = r.IntN(30) == 0
 			c := drawCallOfTopic(r, f.state, oneOf(r, "t", "u"), e.Session, step)
 			e.Call = codec.Latest.Append(nil, &c)
-			err := f.follow(f.machine.Try(e), c.Topic, now.UnixMilli())
+			err := f.follow(f.machine.Try(e), &c, now.UnixMilli())
 			require.NoError(t, err, "seed %d, step %d: %+v", seed, step, c)
 			if r.IntN(80) == 0 {
-				err := f.follow(f.machine.End(e, r.IntN(4) > 0), "", now.UnixMilli())
+				err := f.follow(f.machine.End(e, r.IntN(4) > 0), &protocol.Call{}, now.UnixMilli())
 				require.NoError(t, err, "seed %d, step %d: the session ends", seed, step)
 			}
 			if r.IntN(100) == 0 {
@@ -192,7 +208,7 @@ func TestFileMachine_WakeUpTimesTellWhenMembersHaveRecords(t *testing.T) {
 				blocks.blocks = blocks.next
 				f.machine = load(state)
 				f.watch()
-				require.NoError(t, f.checkLoads(), "seed %d, step %d: after a checkpoint", seed, step)
+				require.NoError(t, f.checkLoad(), "seed %d, step %d: after a checkpoint", seed, step)
 			}
 		}
 	}
@@ -210,7 +226,7 @@ func TestFileMachine_WakeUpTimesFollowAPrimeSuspect(t *testing.T) {
 			e.Call = codec.Latest.Append(nil, &c)
 			out := f.machine.Try(e)
 			require.Nil(t, out.Result.Error)
-			require.NoError(t, f.follow(out, topic, 1000), "%+v", c)
+			require.NoError(t, f.follow(out, &c, 1000), "%+v", c)
 		}
 		for life := range 3 {
 			for maxAttempts, topic := range []string{"other", "suspect"} {
@@ -220,7 +236,7 @@ func TestFileMachine_WakeUpTimesFollowAPrimeSuspect(t *testing.T) {
 				call(topic, protocol.Call{Op: "next", Count: 1})
 			}
 			if life < 2 {
-				require.NoError(t, f.follow(f.machine.End(e, true), "", 1000))
+				require.NoError(t, f.follow(f.machine.End(e, true), &protocol.Call{}, 1000))
 			}
 		}
 		require.NotZero(t, f.state.Topics["suspect"].Groups["g"].Claims.Members["m1"].State.BookedUntil)
@@ -239,7 +255,7 @@ func TestFileMachine_WakeUpTimesFollowRoomInAnotherTopic(t *testing.T) {
 	succeeds := func(c protocol.Call) bool {
 		e := remote.Entry{Session: 1, Time: time.UnixMilli(1), Level: codec.Latest, Call: codec.Latest.Append(nil, &c)}
 		out := f.machine.Try(e)
-		require.NoError(t, f.follow(out, c.Topic, 1), c.Op)
+		require.NoError(t, f.follow(out, &c, 1), c.Op)
 		return out.Effect != remote.Nothing
 	}
 	for _, topic := range []string{"t", "u"} {
@@ -255,7 +271,7 @@ func TestFileMachine_WakeUpTimesFollowRoomInAnotherTopic(t *testing.T) {
 		isFull = !succeeds(protocol.Call{Op: "publish", Topic: "t", Payload: payload})
 	}
 	require.True(t, succeeds(protocol.Call{Op: "start_send", Topic: "u", Payload: payload, Send: &base.SendOptions{}}))
-	due, _ := f.machine.Watch(nextOf(base.Member{Topic: "u", Group: "g", Name: "m1"}))
+	due := func() int64 { return statusOfNext(f.machine, "u", "m1").Due }
 	require.EqualValues(t, remote.Never, due())
 	next := protocol.Call{Op: "next", Topic: "t", Group: "g", Member: "m1", Count: 1}
 	require.True(t, succeeds(next))
@@ -266,14 +282,12 @@ func TestFileMachine_WakeUpTimesFollowRoomInAnotherTopic(t *testing.T) {
 
 // Processes of several versions share a file, and find each other's wait slots by these numbers.
 func TestFileFormat_WakeUps(t *testing.T) {
-	member := base.Member{Topic: "t", Group: "g", Name: "m"}
 	for order, want := range map[base.Order]remote.WakeUp{
 		base.ByPartition: 0x7f463b92782d313e,
 		base.ByKey:       0x6582e2f73701dea9,
 	} {
 		f := newSavedFile(t, 1, order)
-		_, wakeUp := f.saved.Watch(nextOf(member))
-		assert.Equal(t, want, wakeUp, "by %v", order)
+		assert.Equal(t, want, statusOfNext(f.saved, "t", "m").WakeUp, "by %v", order)
 	}
 	assert.Equal(t, []remote.WakeUp{0, 1}, []remote.WakeUp{remote.AnyChange, remote.ControlChange})
 }

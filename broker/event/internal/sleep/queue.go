@@ -95,6 +95,9 @@ func (q *Queue) BeginTry() { q.trying++ }
 // EndTry undoes [Queue.BeginTry].
 func (q *Queue) EndTry() { q.trying-- }
 
+// IsTrying reports whether a call is about to try to take records.
+func (q *Queue) IsTrying() bool { return q.trying > 0 }
+
 // CanWakeOne reports whether a taker sleeps, and no other call is about to try to take records.
 func (q *Queue) CanWakeOne() bool { return len(q.takers) > 0 && q.trying == 0 }
 

@@ -24,6 +24,8 @@
 //	failing N CAPACITY             time for a record if N of 1,000 records fail
 //	hot HOME RECORDS               CPU for a record, and memory; see waiting.go
 //	delayed HOME RECORDS           the same
+//	beside HOME KIND N             CPU for a record beside N idle services, members or groups; see beside.go
+//	groups HOME N                  CPU for a delivery if each record goes to N groups
 //
 // A HOME is memory or file, for slow also with python/ before it. A FILE is file or synced.
 // The sync is off for a file as HOME or FILE, and from backlog to trimmed. With synced, every call waits for the disk.
@@ -124,6 +126,10 @@ func experiment(path string, args []string) (figures, error) {
 			return onSite(path, args[0], args[1], scaled(n))
 		case len(args) == 3 && (args[0] == "hot" || args[0] == "delayed"):
 			return waiting(path, args[1], args[0], scaled(n))
+		case len(args) == 4 && args[0] == "beside":
+			return beside(path, args[1], args[2], scaled(n))
+		case len(args) == 3 && args[0] == "groups":
+			return amongGroups(path, args[1], scaled(n))
 		case len(args) == 3 && args[0] == "failing":
 			if perMille, err := strconv.Atoi(args[1]); err == nil {
 				return failing(n, perMille)
