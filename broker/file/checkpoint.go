@@ -65,6 +65,7 @@ type saver struct {
 	copyFrom      *store // has the old blocks if the saver writes a new file, otherwise nil
 	minimal       bool   // write nothing that can wait, because the disk is full
 	keepFree      int64  // bytes that must stay free for the next checkpoint
+	leastRoom     int64  // for the journal, unless the disk is full
 	secondCopyEnd int64  // blocks before this offset should make room for the second copy
 	grown         extent // unused space that evict has added to the file
 
@@ -155,6 +156,7 @@ func (s *saver) save(local *localState) (next epoch, err error) {
 	}
 	saved.Used = newSpace(s.used)
 	if s.copyFrom == nil {
+		s.leastRoom = s.tuning.roomForNames(local.machine.CountNames())
 		dropped := newSpace(append(local.saved.Used.without(saved.Used), local.epoch.extent()))
 		saved.Added = s.added
 		saved.Retired = append(slices.Clip(s.kept), retired{saved.Start, dropped})
@@ -170,7 +172,7 @@ func (s *saver) save(local *localState) (next epoch, err error) {
 // writeCheckpoint writes a checkpoint with an empty journal. On a full disk, the journal gets less room.
 func (s *saver) writeCheckpoint(data []byte, start int64) (next epoch, err error) {
 	size := int64(len(data))
-	next = epoch{Start: start, Room: s.tuning.roomFor(size)}
+	next = epoch{Start: start, Room: max(s.tuning.roomFor(size), s.leastRoom)}
 	offset, err := s.allocate(size + next.Room + s.keepFree)
 	if left := s.free.largest() - size; errors.Is(err, broker.ErrDiskFull) && s.minimal && left >= linkSize+frameHead {
 		next.Room = min(max(left-s.keepFree, linkSize+frameHead), next.Room)

@@ -41,7 +41,7 @@ func (c *client) secondExtent() int64 { return c.local.secondExtent(&c.tuning) }
 // members, records that move leave room for both, and publishers for all these.
 func (l *localState) need(t *tuning, effect remote.Effect) reserve {
 	state := l.epoch.Checkpoint.Size
-	room := t.roomFor(state)
+	room := max(t.roomFor(state), min(l.epoch.Room, t.maxRoom)) // the second term stands for roomForNames
 	next := l.machine.Unsaved() + l.leastExtent(t)
 	if effect == remote.Joined {
 		next += l.secondExtent(t)

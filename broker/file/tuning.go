@@ -60,3 +60,7 @@ func newTuning() tuning {
 // roomFor returns the room for the journal after a checkpoint of this size. It grows with the checkpoint, so
 // that a call costs the same with a large state.
 func (t *tuning) roomFor(size int64) int64 { return min(max(4*size, t.room), t.maxRoom) }
+
+// roomForNames is the least room if the state has this many topics, groups and members. They are short in a checkpoint,
+// but slow to save and load, so with roomFor alone each call would pay for the idle ones.
+func (t *tuning) roomForNames(count int) int64 { return min(int64(count)<<11, 16*t.room, t.maxRoom) }

@@ -15,6 +15,17 @@ func (t *table) allGroups(yield func(*group) bool) {
 	}
 }
 
+// CountNames counts the topics, groups and members.
+func (r *Replicated) CountNames() (count int) {
+	for _, t := range r.Broker.topics.all() {
+		count += 1 + len(t.groupList)
+		for _, g := range t.groupList {
+			count += len(g.byName)
+		}
+	}
+	return count
+}
+
 // findGroup returns the topic and the group. Either is nil if it does not exist.
 func (t *table) findGroup(topic, name string) (*topicState, *group) {
 	found := t.lookUp(topic)

@@ -3,7 +3,6 @@ package core
 import (
 	"hash/fnv"
 	"math/bits"
-	"slices"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
@@ -86,6 +85,9 @@ func (h *holders) add(m *member) {
 	}
 }
 
+// maxLoadMembers is how many members a load counts at most, so that its cost does not follow the busy members either.
+const maxLoadMembers = 16
+
 // Load counts the deliveries of the session's members. It is quick if the last call of Load had the same session.
 func (r *Replicated) Load(session remote.Session) (count int) {
 	if r.holders == nil || r.holders.session != session {
@@ -97,14 +99,24 @@ func (r *Replicated) Load(session remote.Session) (count int) {
 			}
 		}
 	}
-	r.holders.members = slices.DeleteFunc(r.holders.members, func(m *member) bool {
-		held := 0
-		if g := m.group; g != nil && m.session() == session {
-			held = int(m.held) + bits.OnesCount64(g.deliveries.heldBy(m)&g.inFlight)
+	h := r.holders
+	for i := 0; i < min(len(h.members), maxLoadMembers); {
+		m := h.members[i]
+		if held := m.countHeld(); held > 0 {
+			count += held
+			i++
+			continue
 		}
-		count += held
-		m.isHolder = held > 0
-		return !m.isHolder
-	})
+		m.isHolder = false
+		h.members[i] = h.members[len(h.members)-1]
+		popLast(&h.members)
+	}
 	return count
+}
+
+func (m *member) countHeld() int {
+	if g := m.group; g != nil {
+		return int(m.held) + bits.OnesCount64(g.deliveries.heldBy(m)&g.inFlight)
+	}
+	return 0
 }
