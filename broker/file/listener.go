@@ -8,7 +8,7 @@ import (
 
 // Another process can wake a thread only through a word of the shared page, and a thread can sleep on only one word.
 // But a connection may have thousands of watches. So it has one listener, a goroutine that sleeps for all of them in
-// the connection's [waitQueue]. When it is woken, it replays the new calls, and [client.checkWatches] wakes the watches.
+// the connection's [waitQueue]. When it is woken, it replays the new calls, and [client.checkWatches] wakes them.
 //
 // For example, a process has 250 idle services. The first of them have a [waitSlot], and the others count as slotless.
 // A record for any of them wakes the listener. A record for the service of another process does not.
@@ -18,8 +18,8 @@ import (
 //     commits, and then searches for sleepers. So the listener sees the change, or the writer sees the listener.
 //   - The listener runs while the connection has a sleeping watch or a wait slot.
 
-// fullCheckInterval is about how long a waiting connection goes without checking all its watches. A call has wake-up times
-// only for its own topic, so they miss the rare record that a member can take because of a call to another topic.
+// fullCheckInterval is about how long a waiting connection goes without checking all its watches. Wake-up times and
+// subjects miss the rare record that a member can take because of a call to another topic.
 const fullCheckInterval = 5 * time.Second
 
 // A listener has the state of that goroutine. The mu of its connection guards it.
@@ -38,7 +38,7 @@ type listener struct {
 // listenFor makes sure that the changes of other connections reach a watch.
 func (c *client) listenFor(w *watch, now time.Time) error {
 	if !c.listener.isRunning {
-		// This access faults if the lock file was truncated. The caller recovers from that, but a new goroutine would not.
+		// This faults if the lock file was truncated. The caller recovers from that, but a new goroutine would not.
 		queue := c.shared.queueOf(c.session)
 		c.listener.isRunning = true
 		c.listener.polled = now

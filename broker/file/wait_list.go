@@ -46,7 +46,7 @@ type waitList struct {
 // isNeeded reports whether a watch waits. l may be nil.
 func (l *waitList) isNeeded() bool { return l != nil && len(l.waiting) > 0 }
 
-// announce decides how the writers find a watch: by a slot, or by a set of the shared page. Control changes need neither.
+// announce decides how the writers find a watch: by a slot, or by a set of listeners. Control changes need neither.
 func (c *client) announce(w *watch) {
 	w.isAnnounced = true
 	if w.status.WakeUp.IsForRecords() {

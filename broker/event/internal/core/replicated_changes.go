@@ -17,8 +17,10 @@ type (
 	groupTakers   group  // the same, for the calls that take any record of a group ordered by key
 	groupMembers  group  // the changes that concern all members, such as a rebalance
 	memberRecords member // the records of a member in a group ordered by partition
-	anyCall       struct{}
 )
+
+// nextExpiry is the subject of [Replicated.ExpiryStatus].
+type nextExpiry struct{}
 
 // A Reach says what a call is about.
 type Reach int
@@ -50,6 +52,7 @@ type marks struct {
 	subjects  []remote.Subject
 	round     int64       // counts the calls of TakeChanges
 	topic     *topicState // the last topic that was marked in this round, or nil
+	expiry    int64       // the time of nextExpiry when this round began
 }
 
 // Confine says what the current call is about. Call it before the call changes anything.
@@ -145,9 +148,12 @@ func (r *Replicated) markSender(s *Sender) {
 // TakeChanges implements [remote.Watchable].
 func (r *Replicated) TakeChanges() remote.Changes {
 	m := &r.marks
-	m.mark(anyCall{})
+	expiry := r.ExpiryStatus().Due
+	if expiry != m.expiry {
+		m.mark(nextExpiry{})
+	}
 	changes := remote.Changes{All: !m.isPartial, Subjects: m.subjects}
-	*m = marks{isPartial: true, subjects: m.subjects[:0], round: m.round + 1}
+	*m = marks{isPartial: true, subjects: m.subjects[:0], round: m.round + 1, expiry: expiry}
 	return changes
 }
 

@@ -23,7 +23,7 @@ func (r *Replicated) ExpiryStatus() remote.Status {
 	if r.Broker.budget != nil {
 		due = min(due, r.firstPeriodEnd)
 	}
-	return remote.Status{Due: due, Subjects: [...]remote.Subject{anyCall{}, nil, nil}, IsQueued: r.isFile()}
+	return remote.Status{Due: due, Subjects: [...]remote.Subject{nextExpiry{}, nil, nil}}
 }
 
 // BacklogStatus is for a client that waits for an idle group.
