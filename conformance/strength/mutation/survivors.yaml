@@ -222,7 +222,7 @@ broker/event/internal/core:
     waiter.tryToTake: {survivors: 15, why: "only time and ignored results; gap: Wait before any Next, reused sleepers, a refused record, and room made by a waiting call"}
     topicState.wakeNext: {survivors: 3, why: "needless wake-ups; gap: a record that becomes available just now"}
     group.wakeOwner: {survivors: 5, why: a group by key has no owners; only needless wake-ups}
-    group.wakeWatchers: {survivors: 3, why: only frees memory; only needless calls}
+    group.wakeWatcher: {survivors: 3, why: only frees memory; only needless calls}
     group.wakeHolders: {survivors: 2, why: the loop wakes the same members; only needless calls}
     entryQueue.Less: {survivors: 2, why: no two entries are equal}
     keyState.admit: {survivors: 1, why: "any change of the count will do"}
