@@ -25,6 +25,8 @@
 //	hot HOME RECORDS               CPU for a record, and memory; see waiting.go
 //	delayed HOME RECORDS           the same
 //	failures HOME RECORDS          the memory of Python's failures for dead letters of 1 MB; see failures.go
+//	beside HOME KIND N             CPU for a record beside N idle services, members or groups; see beside.go
+//	groups HOME N                  CPU for a delivery if each record goes to N groups
 //
 // A HOME is memory or file, for slow also with python/ before it. A FILE is file or synced.
 // The sync is off for a file as HOME or FILE, and from backlog to trimmed. With synced, every call waits for the disk.
@@ -127,6 +129,10 @@ func experiment(path string, args []string) (figures, error) {
 			return waiting(path, args[1], args[0], scaled(n))
 		case len(args) == 3 && args[0] == "failures":
 			return listFailures(path, args[1], scaled(n))
+		case len(args) == 4 && args[0] == "beside":
+			return beside(path, args[1], args[2], scaled(n))
+		case len(args) == 3 && args[0] == "groups":
+			return amongGroups(path, args[1], scaled(n))
 		case len(args) == 3 && args[0] == "failing":
 			if perMille, err := strconv.Atoi(args[1]); err == nil {
 				return failing(n, perMille)
