@@ -77,7 +77,8 @@ static PyObject *send_payload(PyObject *self, const Call *call, PyObject *topic,
     eb_event_receipt receipt;
     if (!get_send(self, topic, payload, given, &send))
         return call_python(self, call, "send");
-    int64_t status = send_now(NO_WAIT(self), &send, &receipt);
+    /* A try in vain would keep the interpreter's lock while it waits for a processor of Go. */
+    int64_t status = ((Owner *)self)->syncs ? EB_WOULD_WAIT : send_now(NO_WAIT(self), &send, &receipt);
     if (status == EB_WOULD_WAIT)
         status = send_now(HANDLE(self), &send, &receipt);
     if (status >= 0)

@@ -98,6 +98,7 @@ class Child(Owner, Generic[Payload]):
         child._broker = broker
         child._name = topic
         child._binary = broker._binary
+        child._syncs = broker._syncs
         child._own_new(cls._free, new, *arguments)
         broker._children()[child._handle] = child
         if not broker._handle:  # its close may have missed this child

@@ -21,6 +21,7 @@ class Owner:
     # Defaults for an object whose __init__ failed.
     _handle = 0
     _binary = False  # whether the payloads are bytes
+    _syncs = False  # whether it is in a file whose sends may have to wait for the disk
     _finalizer: weakref.finalize[..., Any] | None = None
 
     _check = staticmethod(check)  # for the accelerator
