@@ -13,6 +13,7 @@ import (
 	"syscall"
 
 	"github.com/eventbroker/eventbroker/broker"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 	"github.com/eventbroker/eventbroker/broker/file"
 	"github.com/eventbroker/eventbroker/broker/pubsub/disk"
 	"golang.org/x/sys/unix"
@@ -24,6 +25,7 @@ const maxPath = C.PATH_MAX - 1
 func init() {
 	disk.OnLock = closeInChildren
 	file.OnLock = closeInChildren
+	private.ExpectThreads()
 }
 
 // closeInChildren makes forked children close the descriptor while it holds a lock.

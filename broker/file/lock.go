@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"sync/atomic"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker"
@@ -28,6 +29,9 @@ const lockWait = 20 * time.Millisecond
 // lockRounds is how often lockNearEnd takes the lock at most.
 const lockRounds = 4
 
+// crowdSize is the number of sessions above which a durable call mostly waits for milliseconds.
+const crowdSize = 16
+
 // A stuckHolder describes a holder of the write lock for which an attempt has timed out.
 type stuckHolder struct {
 	holder uint64
@@ -48,6 +52,7 @@ func (c *client) locked(do func() error) error {
 	if err := c.catchUpLocked(); err != nil {
 		return err
 	}
+	c.isCrowded.Store(!c.options.NoSync && len(c.local.saved.Sessions) > crowdSize)
 	if wasDead && c.verifyFile() == nil {
 		_ = c.local.writeEndMarker() // otherwise a recovery might find the frame that the process was writing
 	}
@@ -157,7 +162,7 @@ func (c *client) lockWriter() (wasDead bool, err error) {
 			c.stuck = now
 			return false, busyError(fmt.Sprintf("process %d holds the lock; is it stopped?", holder>>32))
 		case shared.writer.CompareAndSwap(holder, now.holder):
-			c.system.wait(shared.writerWord(), uint32(now.holder), lockWait/3)
+			c.waitForOthers(shared.writerWord(), uint32(now.holder), lockWait/3)
 			slept = true
 			// Catching up between the sleeps keeps the replay under the lock short. Otherwise each waiter would hold
 			// the lock longer, and the queue of waiters would grow.
@@ -166,6 +171,16 @@ func (c *client) lockWriter() (wasDead bool, err error) {
 			}
 		}
 	}
+}
+
+// waitForOthers waits until another connection has freed the write lock, or has taken its part in a sync. It needs no
+// lock.
+func (c *client) waitForOthers(word *atomic.Uint32, value uint32, limit time.Duration) {
+	if s, ok := c.system.(crowdSystem); ok && c.isCrowded.Load() {
+		s.waitInCrowd(word, value, limit)
+		return
+	}
+	c.system.wait(word, value, limit)
 }
 
 // unlockWriter releases the write lock, and wakes the calls that wait in other connections. before is the end of the

@@ -47,6 +47,16 @@ func BenchmarkReplay_Poll(b *testing.B) {
 	benchmarkReplay(b, c)
 }
 
+func BenchmarkReplay_Send(b *testing.B) {
+	events, c := connect(b, tempPath(b), Options{NoSync: true}, longJournal())
+	must(events.Create("orders", 1))
+	must(events.Join("orders", "billing", "worker"))
+	for range replayedRecords {
+		must(events.Send(b.Context(), "orders", strings.Repeat("x", 100), event.SendOptions{}))
+	}
+	benchmarkReplay(b, c)
+}
+
 // benchmarkReplay measures what the connection's journal costs another process, which catches up after each 75 entries.
 // If that process shares its core with many others, it finds the processor's caches cold each time.
 func benchmarkReplay(b *testing.B, c *client) {

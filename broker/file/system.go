@@ -36,6 +36,11 @@ type system interface {
 	wake(word *atomic.Uint32, old uint32, count int) int
 }
 
+// A crowdSystem is a [system] with a form of wait that takes less CPU if many processes wait for each other.
+type crowdSystem interface {
+	waitInCrowd(word *atomic.Uint32, value uint32, limit time.Duration)
+}
+
 const uncounted = -1
 
 // The numbers of the locks. Those from firstSession up to firstToken are sessions.

@@ -1,6 +1,7 @@
 """What the binding adds to an event broker in a file. The corpus proves what the calls do."""
 
 import asyncio
+import itertools
 import os
 import signal
 import subprocess
@@ -19,6 +20,7 @@ from systems import BAD_NAME, ODD_NAME, PYTHON, interrupt_main, resume, suspend
 
 import eventbroker
 from eventbroker import (
+    ClosedError,
     DamagedError,
     EventBroker,
     StorageError,
@@ -334,3 +336,29 @@ def test_exit_without_close(broker: EventBroker, path: Path, is_locked: bool) ->
     if not is_locked:  # a death would count as an attempt
         assert [group.members for group in broker.describe("t").groups] == [[], []]
         assert broker.topic("t").join("g", "m").next().records[0].attempt == 1
+
+
+def test_close_ends_a_crowd_of_senders_and_keeps_what_they_have_sent(path: Path) -> None:
+    sent: dict[int, str] = {}
+
+    def repeat(name: int) -> None:
+        with suppress(ClosedError):
+            for i in itertools.count():
+                payload = f"{name} {i}"
+                sent[broker.send("t", payload).offset] = payload
+
+    with EventBroker.at(path, capacity=1_000_000) as broker:
+        broker.create("t", 1)
+        broker.join("t", "g", "m")
+        senders = [threading.Thread(target=repeat, args=[name]) for name in range(64)]
+        for sender in senders:
+            sender.start()
+        eventually(lambda: len(sent) >= 500)
+    for sender in senders:
+        sender.join()
+    with EventBroker.at(path) as reopened:
+        reopened.join("t", "g", "m")
+        stored: dict[int, str] = {}
+        while records := reopened.poll("t", "g", "m", 64):
+            stored |= {record.offset: record.payload for record in records}
+    assert stored == sent

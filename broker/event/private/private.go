@@ -9,6 +9,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/event/internal/access"
 	"github.com/eventbroker/eventbroker/broker/event/service"
 	"github.com/eventbroker/eventbroker/broker/holder"
+	"github.com/eventbroker/eventbroker/broker/internal/futex"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 	"github.com/eventbroker/eventbroker/broker/notice"
 )
@@ -49,6 +50,10 @@ func WithoutWaiting(ctx context.Context) context.Context { return remote.Without
 // WithSyncLater is [WithoutWaiting], but a send to a file succeeds before the disk has it. A binding must keep the
 // result from its caller until [AwaitSends] has returned nil.
 func WithSyncLater(ctx context.Context) context.Context { return remote.WithSyncLater(ctx) }
+
+// ExpectThreads says that most callers are threads of C, which then wait for the disk in the kernel. Call it before the
+// first broker is opened.
+func ExpectThreads() { futex.ExpectThreads() }
 
 // AwaitSends returns when the disk has the earlier sends with a context from [WithSyncLater], also if the broker is
 // closed meanwhile. It fails with broker.ErrUnknownOutcome.

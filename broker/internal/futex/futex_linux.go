@@ -35,6 +35,15 @@ func (f *Flag) Set() {
 	}
 }
 
+func wait(word *atomic.Uint32, value uint32) {
+	_, _, _ = syscall.Syscall6(syscall.SYS_FUTEX, uintptr(unsafe.Pointer(word)), waitPrivate, uintptr(value), 0, 0, 0)
+}
+
+// wakeOne lets other threads take its processor, because the woken thread often preempts the caller.
+func wakeOne(word *atomic.Uint32) {
+	_, _, _ = syscall.Syscall(syscall.SYS_FUTEX, uintptr(unsafe.Pointer(word)), wakePrivate, 1)
+}
+
 // Values of Flag.state.
 const (
 	unset   = 0

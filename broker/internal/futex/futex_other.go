@@ -2,7 +2,10 @@
 
 package futex
 
-import "time"
+import (
+	"sync/atomic"
+	"time"
+)
 
 // Supported reports whether this system has futexes.
 const Supported = false
@@ -15,3 +18,7 @@ func (*Flag) Wait(time.Duration) { panic("futex: not supported") }
 
 // Set must not be called on this system.
 func (*Flag) Set() { panic("futex: not supported") }
+
+func wait(*atomic.Uint32, uint32) { panic("futex: not supported") }
+
+func wakeOne(*atomic.Uint32) { panic("futex: not supported") }

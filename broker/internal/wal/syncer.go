@@ -2,10 +2,12 @@ package wal
 
 import (
 	"math"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
 
+	"github.com/eventbroker/eventbroker/broker/internal/futex"
 	"github.com/eventbroker/eventbroker/broker/internal/stopwatch"
 )
 
@@ -21,9 +23,19 @@ type Syncer struct {
 	shared Shared
 	sync   func() (position int64, err error)
 
-	mu      sync.Mutex
-	step    chan struct{} // closed when the leader has made a step; nil without a leader
-	failure error         // of a sync; the system considers the bytes written, so a later sync would prove nothing
+	mu        sync.Mutex
+	hasLeader bool        // always true if there are followers
+	followers []*follower // in the order of their arrival
+	failure   error       // of a sync; the system considers the bytes written, so a later sync would prove nothing
+}
+
+// A follower waits until the disk has its position, or until it must lead. The leader sets leads and next before it
+// opens the latch.
+type follower struct {
+	position int64
+	woken    futex.Latch
+	leads    bool
+	next     *follower // this follower wakes it
 }
 
 // Shared is what the syncers of one log have in common, also across processes.
@@ -36,13 +48,18 @@ type Shared struct {
 	Sleep func(word *atomic.Uint32, value uint32, limit time.Duration)
 	// Wake ends the sleep of count threads after the word has changed from the old value.
 	Wake func(word *atomic.Uint32, old uint32, count int)
+	// InKernel says that Sleep blocks its thread. Only then may the followers do the same, because they would keep
+	// Go's processors from a leader that sleeps in Go's scheduler.
+	InKernel bool
 }
 
 // NewSyncer returns the syncer of a log that only this process writes. sync gives the disk the log, and returns the
 // position that the log had before.
 func NewSyncer(sync func() (position int64, err error)) *Syncer {
 	s := newSleeper()
-	return NewSharedSyncer(Shared{new(atomic.Int64), new(atomic.Uint32), new(Gathering), s.sleep, s.wake}, sync)
+	return NewSharedSyncer(Shared{
+		Synced: new(atomic.Int64), Turn: new(atomic.Uint32), Gathering: new(Gathering), Sleep: s.sleep, Wake: s.wake,
+	}, sync)
 }
 
 // NewSharedSyncer is [NewSyncer] for a log that several processes write.
@@ -72,27 +89,72 @@ func (s *Syncer) Await(position int64) error {
 	return nil
 }
 
-// leadOrFollow makes a step, or waits for the step of the leader. A queue for a lock would delay goroutines whose calls
-// are already on the disk.
+// leadOrFollow makes a step as the leader, or waits until the steps of others have reached the position.
 func (s *Syncer) leadOrFollow(position int64) (err error) {
-	s.mu.Lock()
-	if failure, step := s.failure, s.step; failure != nil || step != nil {
-		s.mu.Unlock()
-		if step != nil {
-			<-step
-		}
-		return failure
+	f, err := s.enqueue(position)
+	if err != nil {
+		return err
 	}
-	step := make(chan struct{})
-	s.step = step
+	if f != nil {
+		f.woken.Wait()
+		if f.next != nil {
+			f.next.woken.Open()
+		}
+		if !f.leads {
+			return nil
+		}
+	}
+	var synced int64
+	defer func() { s.handOver(synced, err) }() // also after a fault of the shared memory
+	if s.Synced() < position {
+		err = s.syncInTurn(position)
+	}
+	synced = s.Synced()
+	return err
+}
+
+// enqueue adds a follower. It returns nil if the caller has become the leader.
+func (s *Syncer) enqueue(position int64) (*follower, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.failure != nil {
+		return nil, s.failure
+	}
+	if !s.hasLeader {
+		s.hasLeader = true
+		return nil, nil //nolint:nilnil // the leader is no follower
+	}
+	f := &follower{position: position, woken: futex.NewLatch(s.shared.InKernel)}
+	s.followers = append(s.followers, f)
+	return f, nil
+}
+
+// handOver ends a step. It wakes the followers that are served, or all after a failure, and makes the first of the
+// others the leader. The served followers wake each other one by one. Woken at once, they would only compete for
+// processors and locks, and most would have to sleep again.
+func (s *Syncer) handOver(synced int64, failure error) {
+	var served, leader *follower
+	last := &served
+	s.mu.Lock()
+	s.followers = slices.DeleteFunc(s.followers, func(f *follower) bool {
+		switch {
+		case f.position <= synced || failure != nil:
+			*last, last = f, &f.next
+		case leader == nil:
+			leader, f.leads = f, true
+		default:
+			return false
+		}
+		return true
+	})
+	s.hasLeader, s.failure = leader != nil, failure
 	s.mu.Unlock()
-	defer func() { // also after a fault of the shared memory
-		s.mu.Lock()
-		s.step, s.failure = nil, err
-		s.mu.Unlock()
-		close(step)
-	}()
-	return s.syncInTurn(position)
+	if leader != nil {
+		leader.woken.Open()
+	}
+	if served != nil {
+		served.woken.Open()
+	}
 }
 
 // syncInTurn syncs for all processes, or waits for the process that does.

@@ -127,3 +127,56 @@ func TestSyncer_TakesOverFromAStoppedProcess(t *testing.T) {
 		assert.Equal(t, TakeOverAfter+2*syncTime, time.Since(began))
 	})
 }
+
+func TestSyncer_AFollowerSleepsThroughTheSyncsThatDoNotServeIt(t *testing.T) {
+	withFakeClock(t, func(t *testing.T, l *slowLog) {
+		var senders sync.WaitGroup
+		senders.Go(func() { l.send(t, 1, 0) })
+		var steps atomic.Int64
+		for range 64 {
+			senders.Go(func() {
+				time.Sleep(syncTime / 2)
+				for position := l.end.Add(1); l.Synced() < position; steps.Add(1) {
+					assert.NoError(t, l.leadOrFollow(position))
+				}
+			})
+		}
+		senders.Wait()
+		assert.EqualValues(t, 64, steps.Load())
+		assert.EqualValues(t, 2, l.syncs.Load())
+	})
+}
+
+func TestSyncer_AFollowerLeadsAfterAPanicOfTheLeader(t *testing.T) {
+	withFakeClock(t, func(t *testing.T, l *slowLog) {
+		healthy := l.sync
+		l.sync = func() (int64, error) {
+			l.sync = healthy
+			time.Sleep(syncTime)
+			panic("the shared page is gone")
+		}
+		var senders sync.WaitGroup
+		senders.Go(func() { assert.Panics(t, func() { l.send(t, 1, 0) }) })
+		for range 4 {
+			senders.Go(func() { l.send(t, 1, syncTime/2) })
+		}
+		senders.Wait()
+	})
+}
+
+func TestSyncer_TheSyncOfAnotherProcessServesOnlySomeFollowers(t *testing.T) {
+	withFakeClock(t, func(t *testing.T, l *slowLog) {
+		l.shared.Turn.Store(7)
+		l.end.Store(3)
+		var senders sync.WaitGroup
+		for position := range int64(3) {
+			senders.Go(func() { assert.NoError(t, l.Await(position+1)) })
+			synctest.Wait()
+		}
+		l.shared.Synced.Store(2)
+		l.shared.Turn.Store(8)
+		l.shared.Wake(l.shared.Turn, 7, 1)
+		senders.Wait()
+		assert.EqualValues(t, 1, l.syncs.Load())
+	})
+}
