@@ -359,6 +359,8 @@ def test_close_ends_a_crowd_of_senders_and_keeps_what_they_have_sent(path: Path)
     with EventBroker.at(path) as reopened:
         reopened.join("t", "g", "m")
         stored: dict[int, str] = {}
-        while records := reopened.poll("t", "g", "m", 64):
-            stored |= {record.offset: record.payload for record in records}
+        while records := reopened.poll("t", "g", "m", 1):
+            (record,) = records
+            stored[record.offset] = record.payload
+            reopened.ack("t", "g", "m", 0, record.offset)
     assert stored == sent

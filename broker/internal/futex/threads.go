@@ -70,6 +70,7 @@ func (g *Gate) Leave() {
 type Latch struct {
 	opened chan struct{} // nil if the thread waits in the kernel
 	isOpen atomic.Uint32
+	next   *Latch // the woken thread opens it
 }
 
 // NewLatch returns a latch that is not open. With inKernel, a thread waits in the kernel if threads are expected.
@@ -80,7 +81,7 @@ func NewLatch(inKernel bool) Latch {
 	return Latch{opened: make(chan struct{})}
 }
 
-// Wait returns when the latch is open.
+// Wait returns when the latch is open. Each latch needs this call.
 func (l *Latch) Wait() {
 	if l.opened != nil {
 		<-l.opened
@@ -88,6 +89,9 @@ func (l *Latch) Wait() {
 	}
 	for l.isOpen.Load() == 0 {
 		block(&l.isOpen, 0)
+	}
+	if l.next != nil {
+		l.next.Open()
 	}
 }
 
@@ -99,4 +103,21 @@ func (l *Latch) Open() {
 	}
 	l.isOpen.Store(1)
 	wakeOne(&l.isOpen)
+}
+
+// OpenAll ends the waits. Threads in the kernel wake each other in this order. Woken at once, they would only compete
+// for processors and locks, and most would have to sleep again. Go's scheduler has a queue of its own for the others.
+func OpenAll(latches []*Latch) {
+	var first *Latch
+	last := &first
+	for _, l := range latches {
+		if l.opened != nil {
+			l.Open()
+		} else {
+			*last, last = l, &l.next
+		}
+	}
+	if first != nil {
+		first.Open()
+	}
 }

@@ -20,16 +20,14 @@ func expectThreads(t *testing.T) {
 func blockAll(t *testing.T, count int32) (release func()) {
 	t.Helper()
 	var threads sync.WaitGroup
-	latches := make([]Latch, count)
+	latches := make([]*Latch, count)
 	for i := range latches {
-		latches[i] = NewLatch(true)
+		latches[i] = new(NewLatch(true))
 		threads.Go(latches[i].Wait)
 	}
 	require.Eventually(t, func() bool { return blocked.Load() == count }, time.Minute, time.Millisecond)
 	return func() {
-		for i := range latches {
-			latches[i].Open()
-		}
+		OpenAll(latches)
 		threads.Wait()
 	}
 }
@@ -64,6 +62,16 @@ func TestLatch_MayOpenBeforeTheWait(t *testing.T) {
 		l.Open()
 		l.Wait()
 	}
+}
+
+func TestOpenAll_LetsThreadsWakeEachOther(t *testing.T) {
+	expectThreads(t)
+	first, second, other := NewLatch(true), NewLatch(true), NewLatch(false)
+	OpenAll([]*Latch{&first, &other, &second})
+	other.Wait()
+	assert.Zero(t, second.isOpen.Load())
+	first.Wait()
+	second.Wait()
 }
 
 func TestLatch_OnlyACrowdGetsMoreProcessors(t *testing.T) {

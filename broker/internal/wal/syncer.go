@@ -29,13 +29,11 @@ type Syncer struct {
 	failure   error       // of a sync; the system considers the bytes written, so a later sync would prove nothing
 }
 
-// A follower waits until the disk has its position, or until it must lead. The leader sets leads and next before it
-// opens the latch.
+// A follower waits until the disk has its position, or until it must lead.
 type follower struct {
 	position int64
 	woken    futex.Latch
-	leads    bool
-	next     *follower // this follower wakes it
+	leads    bool // set before the latch opens
 }
 
 // Shared is what the syncers of one log have in common, also across processes.
@@ -97,9 +95,6 @@ func (s *Syncer) leadOrFollow(position int64) (err error) {
 	}
 	if f != nil {
 		f.woken.Wait()
-		if f.next != nil {
-			f.next.woken.Open()
-		}
 		if !f.leads {
 			return nil
 		}
@@ -130,16 +125,15 @@ func (s *Syncer) enqueue(position int64) (*follower, error) {
 }
 
 // handOver ends a step. It wakes the followers that are served, or all after a failure, and makes the first of the
-// others the leader. The served followers wake each other one by one. Woken at once, they would only compete for
-// processors and locks, and most would have to sleep again.
+// others the leader.
 func (s *Syncer) handOver(synced int64, failure error) {
-	var served, leader *follower
-	last := &served
+	var leader *follower
+	served := make([]*futex.Latch, 0, 64)
 	s.mu.Lock()
 	s.followers = slices.DeleteFunc(s.followers, func(f *follower) bool {
 		switch {
 		case f.position <= synced || failure != nil:
-			*last, last = f, &f.next
+			served = append(served, &f.woken)
 		case leader == nil:
 			leader, f.leads = f, true
 		default:
@@ -152,9 +146,7 @@ func (s *Syncer) handOver(synced int64, failure error) {
 	if leader != nil {
 		leader.woken.Open()
 	}
-	if served != nil {
-		served.woken.Open()
-	}
+	futex.OpenAll(served)
 }
 
 // syncInTurn syncs for all processes, or waits for the process that does.

@@ -113,16 +113,16 @@ tables:
       - {what: "1 thread", ours: durable 2ms file threads 1 -> time, peer: durable 2ms redis threads 1 -> time, against: Redis, unit: /s, at_least: 0.95}
       - {what: "8 threads", ours: durable 2ms file threads 8 -> time, peer: durable 2ms sqlite threads 8 -> time, against: SQLite, unit: /s, at_least: 6}
       - {what: "8 threads", ours: durable 2ms file threads 8 -> time, peer: durable 2ms redis threads 8 -> time, against: Redis, unit: /s, at_least: 1.5}
-      - {what: "64 threads", ours: durable 2ms file threads 64 -> time, peer: durable 2ms sqlite threads 64 -> time, against: SQLite, unit: /s}
-      - {what: "64 threads", ours: durable 2ms file threads 64 -> time, peer: durable 2ms redis threads 64 -> time, against: Redis, unit: /s}
+      - {what: "64 threads", ours: durable 2ms file threads 64 -> time, peer: durable 2ms sqlite threads 64 -> time, against: SQLite, unit: /s, at_least: 25}
+      - {what: "64 threads", ours: durable 2ms file threads 64 -> time, peer: durable 2ms redis threads 64 -> time, against: Redis, unit: /s, at_least: 1}
       - {what: "8 tasks", ours: durable 2ms file tasks 8 -> time, peer: durable 2ms sqlite tasks 8 -> time, against: SQLite, unit: /s, at_least: 6}
       - {what: "8 tasks", ours: durable 2ms file tasks 8 -> time, peer: durable 2ms redis tasks 8 -> time, against: Redis, unit: /s, at_least: 1.5}
       - {what: "64 tasks", ours: durable 2ms file tasks 64 -> time, peer: durable 2ms sqlite tasks 64 -> time, against: SQLite, unit: /s, at_least: 28}
       - {what: "64 tasks", ours: durable 2ms file tasks 64 -> time, peer: durable 2ms redis tasks 64 -> time, against: Redis, unit: /s, at_least: 1.3}
       - {what: "8 processes", ours: durable 2ms file processes 8 -> time, peer: durable 2ms sqlite processes 8 -> time, against: SQLite, unit: /s, at_least: 6}
       - {what: "8 processes", ours: durable 2ms file processes 8 -> time, peer: durable 2ms redis processes 8 -> time, against: Redis, unit: /s, at_least: 1.4}
-      - {what: "64 processes", ours: durable 2ms file processes 64 -> time, peer: durable 2ms sqlite processes 64 -> time, against: SQLite, unit: /s}
-      - {what: "64 processes", ours: durable 2ms file processes 64 -> time, peer: durable 2ms redis processes 64 -> time, against: Redis, unit: /s}
+      - {what: "64 processes", ours: durable 2ms file processes 64 -> time, peer: durable 2ms sqlite processes 64 -> time, against: SQLite, unit: /s, at_least: 10}
+      - {what: "64 processes", ours: durable 2ms file processes 64 -> time, peer: durable 2ms redis processes 64 -> time, against: Redis, unit: /s, at_least: 0.35}
       - {what: "8 senders to 3 workers", ours: durable 2ms file workers 8 -> time, peer: durable 2ms sqlite workers 8 -> time, against: SQLite, unit: /s, at_least: 11}
       - {what: "8 senders to 3 workers", ours: durable 2ms file workers 8 -> time, peer: durable 2ms redis workers 8 -> time, against: Redis, unit: /s, at_least: 3.7}
       - {what: "pub-sub, 1 publisher", ours: durable 2ms file subscribers 1 -> time, peer: durable 2ms sqlite subscribers 1 -> time, against: SQLite, unit: /s, at_least: 3.5}
