@@ -76,7 +76,7 @@ func openForBackup(path string, o Options) (*client, error) {
 
 // beginBackup adds the caller to the users. That also works if the file has lost its name.
 func (c *client) beginBackup() error {
-	err := c.retry(context.Background(), nil, c.update)
+	err := c.attemptUntilTimeout(c.update)
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.closing.Err() != nil {

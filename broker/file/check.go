@@ -49,7 +49,7 @@ func checkOpen(path string, o Options, read remote.Meter, use func(*Instant) err
 		err := s.readHeader()
 		if len(s.damage.Faults) > 0 { // another connection may have been writing it
 			s.damage.Faults = nil
-			err = c.retry(context.Background(), nil, func() error { return c.locked(s.readHeader) })
+			err = c.attemptUntilTimeout(func() error { return c.locked(s.readHeader) })
 		}
 		if err != nil {
 			return err

@@ -1,7 +1,6 @@
 package file
 
 import (
-	"context"
 	"path/filepath"
 
 	"github.com/eventbroker/eventbroker/broker/internal/osfile"
@@ -10,7 +9,7 @@ import (
 
 // Disk implements [remote.DiskUser]. It takes its locks itself.
 func (c *client) Disk() (disk remote.Disk, err error) {
-	err = c.retry(context.Background(), nil, func() error {
+	err = c.attemptUntilTimeout(func() error {
 		err := c.update()
 		if err == nil && c.local == nil { // update has written a checkpoint
 			err = c.locked(func() error { return nil })
