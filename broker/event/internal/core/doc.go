@@ -46,7 +46,7 @@
 // # Files
 //
 // The specified broker is in the files of the first two tables, and in member.go. All extensions share clock.go
-// and group_list.go, and tests check the state with invariants.go. Every other file has the prefix of its task:
+// and group_*.go, and tests check the state with invariants.go. Every other file has the prefix of its task:
 //
 //	send*        sends with keys and in batches, and senders that wait for room
 //	delay*       delayed records

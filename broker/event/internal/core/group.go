@@ -33,6 +33,9 @@ type group struct {
 	hasCounters bool // false if the group is older than codec.Counters, and no newer client has joined it
 	hadMember   bool // only a broker in memory reads it, so it is not stored
 
+	hadDeadLetters bool  // [groupIndex] lists it
+	index          int32 // in the topic's list of groups
+
 	dropped []stored.Dropped // by partition; nil until beginTrackingDrops
 }
 

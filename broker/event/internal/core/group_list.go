@@ -41,11 +41,6 @@ func (l groupList) windowBytes() (bytes int64) {
 	return bytes
 }
 
-// isAnyByKey reports whether some group is ordered by key.
-func (l groupList) isAnyByKey() bool {
-	return slices.ContainsFunc(l, func(g *group) bool { return g.keys != nil })
-}
-
 // isAnyQuarantined reports whether damage holds up some group in the partition.
 func (l groupList) isAnyQuarantined(partition int) bool {
 	return slices.ContainsFunc(l, func(g *group) bool { return g.quarantined&base.Bit(partition) != 0 })

@@ -177,7 +177,7 @@ func (t *topicState) openHistory(saved stored.History) {
 // closeHistoryIfUnused removes a history without limits once it is empty. Until then, a group still needs its records.
 // It stays for a group ordered by key, which would begin it again with its next record.
 func (t *topicState) closeHistoryIfUnused() {
-	if t.history.HasLimit() || t.history.bytes > 0 || (t.groupList.isAnyByKey() && t.replicated.keepsUnsettled()) {
+	if t.history.HasLimit() || t.history.bytes > 0 || (t.groupIndex.byKey > 0 && t.replicated.keepsUnsettled()) {
 		return
 	}
 	t.history.stopTimer()

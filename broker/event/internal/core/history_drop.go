@@ -102,13 +102,14 @@ func (h *history) expiredSegments(p *partition, now int64) (n int) {
 
 // isSettled reports whether every group has settled the segment's records, also a group that replays them.
 func (p *partition) isSettled(segment *stored.Segment) bool {
-	for _, g := range p.topic.groupList {
-		w := g.window(p.index)
-		if g.committed[p.index] < segment.End || (w.holdsHistory && w.firstOffset() < segment.End) {
-			return false
-		}
+	if segment.End > min(p.unsettledStart(), p.firstCommitted()) {
+		return false
 	}
-	return segment.End <= p.unsettledStart()
+	holdsSegment := func(g *group) bool {
+		w := g.window(p.index)
+		return w.holdsHistory && w.firstOffset() < segment.End
+	}
+	return segment.End <= p.firstUnsettled() || !slices.ContainsFunc(p.topic.groupList, holdsSegment)
 }
 
 // dropExpired makes up for a late timer. Call it before a change that could keep expired records, such as a seek. A

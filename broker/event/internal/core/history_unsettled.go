@@ -25,7 +25,7 @@ func (p *partition) markSettled(now int64) {
 		return
 	}
 	first := p.unsettledStart()
-	settled := min(p.earliest(), p.firstInWindows(), p.firstCommitted())
+	settled := min(p.earliest(), p.firstUnsettled())
 	if settled <= first { // a seek may have moved a group back
 		return
 	}

@@ -43,7 +43,7 @@ func (h *history) keepsOnlyUnsettled() bool {
 // admitUnsettled is admit for a history without limits.
 func (h *history) admitUnsettled(p *partition) {
 	passed := p.firstCommitted()
-	settled := min(passed, p.firstInWindows())
+	settled := p.firstUnsettled()
 	// A topic without groups keeps its retained records (EB-14).
 	for len(*h.groups) > 0 && p.earliest() < passed {
 		h.enter(p, p.nextSegment(passed, settled), 0)
@@ -67,13 +67,8 @@ func (h *history) admitFromWindow(p *partition, offset int64, size int) {
 // dropUnneeded drops the segments before the partition's first unsettled record, and then the surplus.
 func (h *history) dropUnneeded(p *partition) {
 	earliest := p.earliest()
-	passed, settled := earliest, earliest
-	for _, g := range *h.groups { // one loop, because each settlement comes here
-		passed = min(passed, g.committed[p.index])
-		settled = min(settled, passed, g.window(p.index).firstOffset())
-	}
-	p.unsettled = min(p.unsettled, earliest-settled)
-	needed := min(earliest-p.unsettled, passed) // a group may have begun a replay while there was a limit
+	p.unsettled = min(p.unsettled, max(earliest-p.firstUnsettled(), 0))
+	needed := min(earliest-p.unsettled, p.firstCommitted()) // a group may have begun a replay while there was a limit
 	for len(p.segments) > 0 && p.segments[0].End <= needed {
 		h.count(-p.dropSegment())
 	}

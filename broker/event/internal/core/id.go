@@ -27,6 +27,7 @@ type idState struct {
 	// get them as an argument, which may be nil.
 	partitions []partition
 	groups     *groupList
+	groupIndex *groupIndex
 	account    *account
 	clock      *clock
 	replicated *Replicated                // nil in memory
@@ -47,6 +48,7 @@ func (t *topicState) ensureIDs() {
 		awaited:    map[stored.IDHash][]awaitedID{},
 		partitions: t.partitions,
 		groups:     &t.groupList,
+		groupIndex: &t.groupIndex,
 		account:    &t.account,
 		clock:      &t.broker.clock,
 		replicated: t.replicated,
@@ -166,6 +168,9 @@ func (ids *idState) isKept(place stored.IDPlace) bool {
 	if offset >= ids.partitions[partition].earliest() {
 		return true
 	}
+	if offset < ids.partitions[partition].firstUnsettled() { // most ids need no search
+		return false
+	}
 	groups := *ids.groups
 	if ids.replicated.hasBlocks() { // a replay must ask for the same held-back records as the call
 		groups = groups.sorted()
@@ -215,7 +220,7 @@ func (ids *idState) newFilter() idFilter {
 		if place.Offset >= p.earliest() {
 			return true
 		}
-		if place.Offset < p.firstInWindows() { // most ids need no search
+		if place.Offset < p.firstUnsettled() { // most ids need no search
 			return false
 		}
 		kept, isKnown := inWindows[place.Partition]
@@ -226,15 +231,6 @@ func (ids *idState) newFilter() idFilter {
 		_, isKept := slices.BinarySearch(kept, place.Offset)
 		return isKept
 	}
-}
-
-// firstInWindows returns the lowest offset that a window has, without redeliveries, or [base.Never].
-func (p *partition) firstInWindows() int64 {
-	first := int64(base.Never)
-	for _, g := range p.topic.groupList {
-		first = min(first, g.window(p.index).firstOffset())
-	}
-	return first
 }
 
 // keptInWindows returns the sorted offsets for which isKept finds a record in a window. A search of the windows for

@@ -23,9 +23,9 @@ func (ids *idState) outdateDeadLetters(record stored.Record, depth int) {
 	if !ids.tracksOutdated() {
 		return
 	}
-	for _, g := range *ids.groups {
+	for _, g := range ids.groupIndex.hadDeadLetters {
 		d := g.deliveries
-		if d == nil || (d.dead.byID == nil && d.deadOnDisk == nil) {
+		if d.dead.byID == nil && d.deadOnDisk == nil {
 			continue
 		}
 		id := record.Frame().ID()

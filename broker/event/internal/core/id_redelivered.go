@@ -126,8 +126,8 @@ func (g *group) releaseID(partition int, offset int64) {
 
 // findHeld returns the first record whose redeliveries hold the id.
 func (ids *idState) findHeld(id stored.IDHash) (first Found, found bool) {
-	for _, g := range *ids.groups {
-		if g.deliveries == nil || len(g.deliveries.redeliveredIDs.held) == 0 {
+	for _, g := range ids.groupIndex.hadDeadLetters {
+		if len(g.deliveries.redeliveredIDs.held) == 0 {
 			continue
 		}
 		held := g.deliveries.redeliveredIDs.held[id]
@@ -141,9 +141,7 @@ func (ids *idState) findHeld(id stored.IDHash) (first Found, found bool) {
 
 // forgetHeld ends the hold of all redeliveries on the id (EX-52).
 func (ids *idState) forgetHeld(id stored.IDHash) {
-	for _, g := range *ids.groups {
-		if g.deliveries != nil {
-			g.deliveries.redeliveredIDs.forget(id)
-		}
+	for _, g := range ids.groupIndex.hadDeadLetters {
+		g.deliveries.redeliveredIDs.forget(id)
 	}
 }

@@ -118,9 +118,12 @@ func (t *topicState) verify() error {
 			return fmt.Errorf("group %s: %w", name, err)
 		}
 	}
-	isUnknown := func(g *group) bool { return t.groups[g.name] != g }
+	isUnknown := func(g *group) bool { return t.groups[g.name] != g || t.groupList[g.index] != g }
 	if len(t.groupList) != len(t.groups) || slices.ContainsFunc(t.groupList, isUnknown) {
 		return errors.New("the list of groups differs from their map")
+	}
+	if err := t.verifyGroupIndex(); err != nil {
+		return err
 	}
 	if m := t.lastFound; m != nil && m.group != nil && t.member(m.group.name, m.name) != m {
 		return fmt.Errorf("member %s of group %s is cached but does not exist", m.name, m.group.name)
@@ -134,6 +137,29 @@ func (t *topicState) verify() error {
 		}
 	}
 	return t.history.verify()
+}
+
+// verifyGroupIndex compares the index with the groups. It makes no search, because that would correct the bounds.
+func (t *topicState) verifyGroupIndex() error {
+	x := &t.groupIndex
+	hadDeadLetters := func(g *group) bool { return g.hadDeadLetters }
+	if n := len(filter(t.groupList, func(g *group) bool { return g.keys != nil })); n != x.byKey {
+		return fmt.Errorf("%d groups are ordered by key, but %d are counted", n, x.byKey)
+	}
+	if !slices.Equal(x.hadDeadLetters.sorted(), filter(t.groupList.sorted(), hadDeadLetters)) {
+		return errors.New("the list of groups with dead letters differs from the groups")
+	}
+	for i, g := range t.groupList {
+		isBelow := func(f floor, offset int64) bool {
+			return f.nodes != nil && offset < f.nodes[len(f.nodes)/2+i].offset
+		}
+		for p, f := range x.floors {
+			if isBelow(f.committed, g.committed[p]) || isBelow(f.unsettled, g.firstUnsettled(p)) {
+				return fmt.Errorf("group %s is below its bound in partition %d", g.name, p)
+			}
+		}
+	}
+	return nil
 }
 
 // verify compares the segments with their records. h may be nil.
@@ -323,6 +349,9 @@ func (t *topicState) verifyDeliveries(g *group) error {
 		if p.deadLetters != listed[i]+len(p.redeliveries) {
 			return fmt.Errorf("partition %d: counts %d dead letters instead of %d and %d",
 				i, p.deadLetters, listed[i], len(p.redeliveries))
+		}
+		if p.deadLetters > 0 && !g.hadDeadLetters {
+			return fmt.Errorf("partition %d: searches for ids would miss its dead letters", i)
 		}
 		if last := t.broker.lastDelivery.Load(); p.delivery > last {
 			return fmt.Errorf("partition %d: delivery %d is after the last delivery, %d", i, p.delivery, last)

@@ -306,6 +306,7 @@ func (k *keyState) seek(partition int, offset int64) {
 	k.account.count(-w.bytes)
 	*w = window{
 		source:       w.source,
+		group:        w.group,
 		replicated:   w.replicated,
 		inFlight:     w.inFlight,
 		redeliveries: w.redeliveries,

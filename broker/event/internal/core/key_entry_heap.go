@@ -25,11 +25,6 @@ func (e *entry) lowestOffset() int64 {
 	}
 }
 
-func (h *entryHeap) add(e *entry) {
-	h.Push(e)
-	h.fix(e)
-}
-
 // fix follows a change of the entry's record or backlog.
 func (h *entryHeap) fix(e *entry) {
 	e.lowest = e.lowestOffset()
@@ -44,6 +39,19 @@ func (h *entryHeap) remove(e *entry) {
 	} else {
 		heap.Remove(h, e.index)
 	}
+}
+
+// below calls visit for the entries whose lowest offset is below this offset, in no order. It reads few other entries.
+func (h *entryHeap) below(offset int64, visit func(*entry)) {
+	var walk func(i int)
+	walk = func(i int) {
+		if i < len(*h) && (*h)[i].lowest < offset {
+			visit((*h)[i])
+			walk(2*i + 1)
+			walk(2*i + 2)
+		}
+	}
+	walk(0)
 }
 
 // The other methods are those of [heap.Interface].

@@ -11,7 +11,8 @@ func TestEntryHeap_OrdersTwoEntries(t *testing.T) {
 	for _, offset := range []int64{2, 1} {
 		e := &entry{}
 		e.Offset = offset
-		h.add(e)
+		h.Push(e)
+		h.fix(e)
 	}
 	assert.EqualValues(t, 1, h[0].lowest)
 }

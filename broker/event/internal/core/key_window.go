@@ -37,7 +37,8 @@ func (c moveCount) isEnough() bool { return c.records >= maxMovedRecords || c.by
 // Heads in a back-off count only for the capacity. So in an outage a window can have a million entries, and no frequent
 // call may search them. A file's checkpoint has them all, about 55 bytes each, and each different reason once.
 type window struct {
-	source     *partition  // from which the records come; nil only in noWindow
+	source     *partition // from which the records come; nil only in noWindow
+	group      *group
 	replicated *Replicated // nil in memory
 
 	entries entryHeap         // the heads, and the redeliveries and displaced records behind them
@@ -133,6 +134,12 @@ func (w *window) firstOffset() int64 {
 	return w.entries[0].lowest
 }
 
+// fix follows a change of the entry's record or backlog.
+func (w *window) fix(e *entry) {
+	w.entries.fix(e)
+	w.source.floors().unsettled.lower(int(w.group.index), e.lowest)
+}
+
 // sorted returns the entries in the order in which they came.
 func (w *window) sorted() []*entry {
 	return slices.SortedFunc(slices.Values(w.entries), func(a, b *entry) int { return cmp.Compare(a.Number, b.Number) })
@@ -177,7 +184,7 @@ func (w *window) displace(head *entry) {
 	if first.backlog.onDisk.Len() > 0 {
 		first.HeldFrom = head.Offset + 1 // reads no block; the displaced record has the lowest offset anyway
 	}
-	w.entries.fix(first)
+	w.fix(first)
 	head.next = nil
 	head.backlog = nil
 	head.Rests = 0
@@ -232,7 +239,7 @@ func (k *keyState) admit(partition int) (size int, isHeldBack bool) {
 	if head := w.heads[e.Key]; head != nil {
 		w.holdBack(head, stored.Numbered{Number: e.Offset, Record: e.record})
 		if head.Letter {
-			w.entries.fix(head)
+			w.fix(head)
 		}
 		isHeldBack = true
 	} else {
@@ -320,7 +327,7 @@ func (k *keyState) removeHead(e *entry) bool {
 		e.EntryState = stored.EntryState{Number: e.Number, Key: e.Key}
 		w.popBacklog(e)
 		w.index.add(e)
-		w.entries.fix(e)
+		w.fix(e)
 		k.enqueue(e)
 		return true
 	}
@@ -357,7 +364,7 @@ func (w *window) updateHeldFrom(head, reader *entry) {
 	if head.Letter && head.backlog.onDisk.Len() > 0 && w.replicated.historyWaitsForWindows() {
 		head.HeldFrom = w.heldBackAt(reader, 0).Number
 	}
-	w.entries.fix(head)
+	w.fix(head)
 }
 
 // popBacklog moves the first record of the entry's backlog into the entry.

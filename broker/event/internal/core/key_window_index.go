@@ -40,7 +40,8 @@ func (w *window) addToEntries(e *entry) {
 	if len(w.entries) >= indexedEntries && (w.index == nil || len(w.entries) > len(w.index.buckets)) {
 		w.buildIndex(len(w.entries))
 	}
-	w.entries.add(e)
+	w.entries.Push(e)
+	w.fix(e)
 	w.index.add(e)
 }
 

@@ -123,6 +123,7 @@ func (t *topicState) addDeadLetter(g *group, member string, record base.Consumer
 		f.Member = member
 		f.Time = time.UnixMilli(now)
 	}
+	t.groupIndex.trackDeadLetters(g)
 	d := g.deliveries
 	d.dead.add(f)
 	if t.ids.tracksOutdated() && t.ids.hasSuccessor(g, &record) {

@@ -1,6 +1,7 @@
 package core
 
 import (
+	"slices"
 	"sort"
 	"strings"
 
@@ -10,7 +11,8 @@ import (
 // missedBy counts what these new groups miss in a set of partitions, because only windows still have it (EX-57).
 // That needs a history that has given way, or a window from before [Replicated.keepsUnsettled].
 func (t *topicState) missedBy(partitions uint64, added ...*group) base.Missed {
-	if len(added) == 0 {
+	hasWindowOnly := func(p partition) bool { return p.firstUnsettled() < p.oldest() }
+	if len(added) == 0 || t.groupIndex.byKey == 0 || !slices.ContainsFunc(t.partitions, hasWindowOnly) {
 		return base.Missed{}
 	}
 	other, records := t.groupList.withMost(func(g *group, partition int) int {
@@ -37,12 +39,12 @@ func (w *window) countWindowOnly(committed int64) (n int) {
 	if inLog == 0 {
 		return w.records
 	}
-	for _, e := range w.entries {
-		if !e.Letter && e.Offset < oldest {
+	w.entries.below(oldest, func(e *entry) {
+		if !e.Letter {
 			n++
 		}
 		n += w.countHeldBack(e, oldest)
-	}
+	})
 	return max(n, w.records-inLog)
 }
 

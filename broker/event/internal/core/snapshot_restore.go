@@ -44,6 +44,7 @@ func (r *Replicated) RestoreFile(file *stored.File) {
 		t.useLogBlocks(blocks.Records)
 		for name, deadLetters := range blocks.Letters {
 			t.groups[name].deliveries.deadOnDisk = deadLetters
+			t.groupIndex.trackDeadLetters(t.groups[name])
 			r.Estimate.AddLoadedDeadLetters(deadLetters)
 		}
 		t.account.countDeadLetters(int(blocks.OfLetters - t.account.usage.deadLetters))
@@ -150,6 +151,10 @@ func (t *topicState) restore(saved stored.Topic) {
 			t.partitions[i].addGroup(g)
 		}
 		t.listGroup(g)
+		hasLetters := func(p stored.Progress) bool { return p.Letters > 0 }
+		if len(group.Dead) > 0 || len(group.RedeliveredIDs) > 0 || slices.ContainsFunc(group.Places, hasLetters) {
+			t.groupIndex.trackDeadLetters(g)
+		}
 		records, deadLetters := g.budgetSize()
 		t.account.count(records)
 		t.account.countDeadLetters(deadLetters)

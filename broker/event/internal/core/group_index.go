@@ -1,0 +1,84 @@
+package core
+
+import "slices"
+
+// A groupIndex answers frequent questions about all groups of a topic, so that a call reads only the groups that it
+// concerns. It changes no result, and is not stored.
+type groupIndex struct {
+	floors         []floors  // by partition
+	hadDeadLetters groupList // the groups that may have a dead letter or a redelivery
+	byKey          int       // the number of groups ordered by key
+	_              [8]byte   // fills a cache line of the topic
+}
+
+type floors struct {
+	committed floor // of the groups' committed offsets
+	unsettled floor // of the results of [group.firstUnsettled]
+}
+
+// lower follows a move of the group, which may have gone back to this offset.
+func (f *floors) lower(g *group, offset int64) {
+	f.committed.lower(int(g.index), offset)
+	f.unsettled.lower(int(g.index), offset)
+}
+
+// listGroup makes the topic know the group.
+func (t *topicState) listGroup(g *group) {
+	t.groups[g.name] = g
+	g.index = int32(len(t.groupList))
+	t.groupList = append(t.groupList, g)
+	for i := range t.groupIndex.floors {
+		t.groupIndex.floors[i].lower(g, 0)
+	}
+	if g.keys != nil {
+		t.groupIndex.byKey++
+	}
+}
+
+// unlistGroup undoes listGroup.
+func (t *topicState) unlistGroup(g *group) {
+	delete(t.groups, g.name)
+	moved := popLast(&t.groupList)
+	if moved != g {
+		moved.index = g.index
+		t.groupList[g.index] = moved
+	}
+	x := &t.groupIndex
+	for i := range x.floors {
+		x.floors[i].committed.remove(int(g.index), len(t.groupList))
+		x.floors[i].unsettled.remove(int(g.index), len(t.groupList))
+	}
+	if g.keys != nil {
+		x.byKey--
+	}
+	if g.hadDeadLetters {
+		x.hadDeadLetters = slices.DeleteFunc(x.hadDeadLetters, func(other *group) bool { return other == g })
+	}
+}
+
+// trackDeadLetters must precede the first dead letter or redelivery of a group.
+func (x *groupIndex) trackDeadLetters(g *group) {
+	if !g.hadDeadLetters {
+		g.hadDeadLetters = true
+		x.hadDeadLetters = append(x.hadDeadLetters, g)
+	}
+}
+
+func (p *partition) floors() *floors { return &p.topic.groupIndex.floors[p.index] }
+
+// firstCommitted returns the lowest committed offset, or the end if the topic has no groups.
+func (p *partition) firstCommitted() int64 {
+	committed := func(g *group) int64 { return g.committed[p.index] }
+	return min(p.floors().committed.lowest(p.topic.groupList, committed), p.end())
+}
+
+// firstUnsettled returns an offset below which all groups have settled all records, apart from redeliveries.
+func (p *partition) firstUnsettled() int64 {
+	unsettled := func(g *group) int64 { return g.firstUnsettled(p.index) }
+	return min(p.floors().unsettled.lowest(p.topic.groupList, unsettled), p.end())
+}
+
+// firstUnsettled returns the lowest offset in the group's window, or its committed offset.
+func (g *group) firstUnsettled(partition int) int64 {
+	return min(g.committed[partition], g.window(partition).firstOffset())
+}
