@@ -15,44 +15,44 @@ const batch = 10 // the size of batches and pages
 
 // cycles has the calls that read first, because the later calls leave ids behind, and records for idle groups.
 func (f *fixture) cycles() []func() {
-	return []func(){
-		f.summarize, f.list, f.backUp, f.fanOut, f.topicCycle, f.groupCycle, f.memberCycle, f.settingsCycle,
+	return append(f.readCycles(),
+		f.backUp, f.fanOut, f.topicCycle, f.groupCycle, f.memberCycle, f.settingsCycle,
 		f.sendAndAck, f.publishCycle, f.batchCycle, f.idCycle, f.cancelCycle, f.endDelayCycle, f.runningCycle,
 		f.retryCycle, f.rejectCycle, f.deadLetterCycle, f.serviceCycle, f.loopCycle,
-	}
+	)
 }
 
-// rowsOf counts what a status lists.
-func rowsOf(status event.TopicStatus) (n int) {
-	for _, g := range status.Groups {
-		n += status.Partitions + len(g.Members)
-	}
-	return n
-}
-
-func (f *fixture) summarize() {
-	all, one := 0, 0
-	f.timeItems("InspectAll", func() int {
-		for _, status := range must(f.b.InspectAll()) {
-			all += rowsOf(status)
+// readCycles gives each call a cycle of its own, because a large result would empty the caches for the next call.
+func (f *fixture) readCycles() (cycles []func()) {
+	rows, allRows := 0, 0 // what the status of t lists, and that of all topics
+	for topic, status := range must(f.b.InspectAll()) {
+		for _, g := range status.Groups {
+			allRows += status.Partitions + len(g.Members)
+			if topic == "t" {
+				rows += status.Partitions + len(g.Members)
+			}
 		}
-		return all
-	})
-	f.timeItems("Inspect", func() int { one = rowsOf(must(f.b.Inspect("t"))); return one })
-	f.timeItems("Describe", func() int { must(f.b.Describe("t")); return one })
-	f.timeItems("Problems", func() int { must(f.b.Problems()); return all })
-	f.timeItems("Failures", func() int { return len(must(f.b.Failures("t", "k"))) })
+	}
+	add := func(call string, do func() int) { cycles = append(cycles, func() { f.timeItems(call, do) }) }
+	add("InspectAll", func() int { must(f.b.InspectAll()); return allRows })
+	add("Problems", func() int { must(f.b.Problems()); return allRows })
+	add("Inspect", func() int { must(f.b.Inspect("t")); return rows })
+	add("Describe", func() int { must(f.b.Describe("t")); return rows })
+	add("Failures", func() int { return len(must(f.b.Failures("t", "k"))) })
+	add("Topics", func() int { return len(must(f.b.Topics())) })
+	add("Groups", func() int { return len(must(f.b.Groups("t"))) })
+	add("History", func() int { return len(must(f.b.History("t")).Oldest) })
+	add("Pending", func() int { must(f.b.Pending("t", "k", batch)); return 1 })
+	add("Peek", func() int { must(f.b.Peek("t", "k", 0, 0, batch)); return 1 })
+	add("Delayed", func() int { must(f.b.Delayed("t", time.Time{}, 0, batch)); return 1 })
+	add("FailuresAfter", func() int { must(f.b.FailuresAfter("t", "k", 0, batch)); return 1 })
+	add("Topic, Consumer", func() int { must(must(f.b.Topic("t")).Consumer("k", "a")); return 1 })
+	return cycles
 }
 
-func (f *fixture) list() {
-	f.timeItems("Topics", func() int { return len(must(f.b.Topics())) })
-	f.timeItems("Groups", func() int { return len(must(f.b.Groups("t"))) })
-	f.timeItems("History", func() int { return len(must(f.b.History("t")).Oldest) })
-	f.time("Pending", func() { must(f.b.Pending("t", "k", batch)) })
-	f.time("Peek", func() { must(f.b.Peek("t", "k", 0, 0, batch)) })
-	f.time("Delayed", func() { must(f.b.Delayed("t", time.Time{}, 0, batch)) })
-	f.time("FailuresAfter", func() { must(f.b.FailuresAfter("t", "k", 0, batch)) })
-	f.time("Topic, Consumer", func() { must(must(f.b.Topic("t")).Consumer("k", "a")) })
+// timePartitions times a call that touches each partition of t.
+func (f *fixture) timePartitions(call string, do func()) {
+	f.timeItems(call, func() int { do(); return f.partitions })
 }
 
 func (f *fixture) backUp() {
@@ -89,13 +89,13 @@ func (f *fixture) topicCycle() {
 
 func (f *fixture) groupCycle() {
 	name := f.name()
-	f.time("CreateGroup", func() { want(must(f.b.CreateGroup("t", name))) })
-	f.time("SeekTo, end", func() { must(f.b.SeekTo("t", name, event.End)) })
-	f.time("SeekTo, time", func() { must(f.b.SeekTo("t", name, event.StartAt(time.Now()))) })
-	f.time("SeekTo, oldest", func() { must(f.b.SeekTo("t", name, event.Oldest)) })
+	f.timePartitions("CreateGroup", func() { want(must(f.b.CreateGroup("t", name))) })
+	f.timePartitions("SeekTo, end", func() { must(f.b.SeekTo("t", name, event.End)) })
+	f.timePartitions("SeekTo, time", func() { must(f.b.SeekTo("t", name, event.StartAt(time.Now()))) })
+	f.timePartitions("SeekTo, oldest", func() { must(f.b.SeekTo("t", name, event.Oldest)) })
 	oldest := must(f.b.History("t")).Oldest[0]
 	f.time("Seek", func() { must(f.b.Seek("t", name, 0, oldest)) })
-	f.time("DeleteGroup", func() { want(must(f.b.DeleteGroup("t", name))) })
+	f.timePartitions("DeleteGroup", func() { want(must(f.b.DeleteGroup("t", name))) })
 	f.time("CreateWith, exists", func() { must(f.b.CreateWith("t", event.CreateOptions{Groups: []string{"k"}})) })
 }
 
@@ -103,8 +103,8 @@ func (f *fixture) memberCycle() {
 	name := f.join()
 	f.time("Leave", func() { want(must(f.b.Leave("t", "p", name))) })
 	f.time("Leave, by key", func() { want(must(f.b.Leave("t", "k", name))) })
-	f.time("Leave, owner", func() { want(must(f.b.Leave("t", "p", "a"))) })
-	f.time("Join, owner", func() { must(f.b.Join("t", "p", "a")) })
+	f.timePartitions("Leave, owner", func() { want(must(f.b.Leave("t", "p", "a"))) })
+	f.timePartitions("Join, owner", func() { must(f.b.Join("t", "p", "a")) })
 }
 
 func (f *fixture) settingsCycle() {

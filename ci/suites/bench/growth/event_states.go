@@ -25,6 +25,7 @@ type fixture struct {
 	b            *event.Broker
 	dir, address string
 	size         int
+	partitions   int // of t
 	names        int // how many names it has given out
 	random       *rand.Rand
 
@@ -87,7 +88,8 @@ func eventStates(home string) (states []state) {
 }
 
 func newFixture(w *stopwatch, home string, partitions, size int) *fixture {
-	f := &fixture{stopwatch: w, address: "memory:", size: size, random: rand.New(rand.NewPCG(1, 1))}
+	f := &fixture{stopwatch: w, address: "memory:", size: size, partitions: partitions}
+	f.random = rand.New(rand.NewPCG(1, 1))
 	f.dir = must(os.MkdirTemp("", "growth"))
 	if home == "file" {
 		f.address = filepath.Join(f.dir, "broker.db")
