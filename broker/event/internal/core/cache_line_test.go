@@ -14,6 +14,7 @@ func TestStructuresAreWholeCacheLines(t *testing.T) {
 	for name, size := range map[string]uintptr{
 		"topic": unsafe.Sizeof(topicState{}), "group": unsafe.Sizeof(group{}),
 		"member": unsafe.Sizeof(member{}), "partition": unsafe.Sizeof(partition{}),
+		"partitionGroups": unsafe.Sizeof(partitionGroups{}),
 	} {
 		assert.Zero(t, size%line, "a %s has %d bytes", name, size)
 	}

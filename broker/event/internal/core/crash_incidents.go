@@ -60,7 +60,9 @@ func (c *Crashes) acquitOthers() {
 		for _, w := range g.keys.allWindows() {
 			for _, e := range w.entries {
 				if n := c.dropExplained(&e.Retries); n > 0 {
-					g.keys.lowerSuspicion(e, acquit(&e.Retries, &e.Failures, n, e.suspicion()))
+					failures := e.Failures
+					g.keys.lowerSuspicion(e, acquit(&e.Retries, &failures, n, e.suspicion()))
+					g.window(e.partition).setFailures(e, failures)
 				}
 			}
 		}

@@ -185,7 +185,7 @@ func (d claimedDelivery) fail(next suspicion) {
 	g := d.holder.group
 	if e := d.entry; e != nil {
 		g.keys.endDelivery(e)
-		failAttempt(&e.Failures)
+		g.window(e.partition).failAttempt(e)
 		e.setSuspicion(next)
 		g.keys.enqueue(e)
 		return

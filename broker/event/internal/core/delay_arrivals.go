@@ -42,8 +42,13 @@ func (t *topicState) trackArrival(partition int, due int64) {
 // firstNeeded returns an offset below which all groups have settled the partition's records.
 func (p *partition) firstNeeded() int64 {
 	first := p.earliest()
-	for _, g := range p.topic.groups {
-		for _, e := range g.window(p.index).entries {
+	for _, g := range p.topic.groupList {
+		w := g.window(p.index)
+		if w.redeliveries == 0 { // only saves time
+			first = min(first, w.firstOffset())
+			continue
+		}
+		for _, e := range w.entries {
 			first = min(first, e.Offset)
 		}
 	}

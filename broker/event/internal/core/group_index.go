@@ -5,21 +5,24 @@ import "slices"
 // A groupIndex answers frequent questions about all groups of a topic, so that a call reads only the groups that it
 // concerns. It changes no result, and is not stored.
 type groupIndex struct {
-	floors         []floors  // by partition
+	partitions     []partitionGroups
 	hadDeadLetters groupList // the groups that may have a dead letter or a redelivery
 	byKey          int       // the number of groups ordered by key
 	_              [8]byte   // fills a cache line of the topic
 }
 
-type floors struct {
-	committed floor // of the groups' committed offsets
-	unsettled floor // of the results of [group.firstUnsettled]
+// partitionGroups sums up the groups in one partition.
+type partitionGroups struct {
+	committed floor   // of their committed offsets
+	unsettled floor   // of the results of [group.firstUnsettled]
+	inWindows int     // the sum of window.records
+	_         [8]byte // fills the cache line
 }
 
 // lower follows a move of the group, which may have gone back to this offset.
-func (f *floors) lower(g *group, offset int64) {
-	f.committed.lower(int(g.index), offset)
-	f.unsettled.lower(int(g.index), offset)
+func (s *partitionGroups) lower(g *group, offset int64) {
+	s.committed.lower(int(g.index), offset)
+	s.unsettled.lower(int(g.index), offset)
 }
 
 // listGroup makes the topic know the group.
@@ -27,8 +30,9 @@ func (t *topicState) listGroup(g *group) {
 	t.groups[g.name] = g
 	g.index = int32(len(t.groupList))
 	t.groupList = append(t.groupList, g)
-	for i := range t.groupIndex.floors {
-		t.groupIndex.floors[i].lower(g, 0)
+	for i := range t.groupIndex.partitions {
+		t.groupIndex.partitions[i].lower(g, 0)
+		t.groupIndex.partitions[i].inWindows += g.window(i).records
 	}
 	if g.keys != nil {
 		t.groupIndex.byKey++
@@ -44,9 +48,10 @@ func (t *topicState) unlistGroup(g *group) {
 		t.groupList[g.index] = moved
 	}
 	x := &t.groupIndex
-	for i := range x.floors {
-		x.floors[i].committed.remove(int(g.index), len(t.groupList))
-		x.floors[i].unsettled.remove(int(g.index), len(t.groupList))
+	for i := range x.partitions {
+		x.partitions[i].committed.remove(int(g.index), len(t.groupList))
+		x.partitions[i].unsettled.remove(int(g.index), len(t.groupList))
+		x.partitions[i].inWindows -= g.window(i).records
 	}
 	if g.keys != nil {
 		x.byKey--
@@ -64,18 +69,18 @@ func (x *groupIndex) trackDeadLetters(g *group) {
 	}
 }
 
-func (p *partition) floors() *floors { return &p.topic.groupIndex.floors[p.index] }
+func (p *partition) groups() *partitionGroups { return &p.topic.groupIndex.partitions[p.index] }
 
 // firstCommitted returns the lowest committed offset, or the end if the topic has no groups.
 func (p *partition) firstCommitted() int64 {
 	committed := func(g *group) int64 { return g.committed[p.index] }
-	return min(p.floors().committed.lowest(p.topic.groupList, committed), p.end())
+	return min(p.groups().committed.lowest(p.topic.groupList, committed), p.end())
 }
 
 // firstUnsettled returns an offset below which all groups have settled all records, apart from redeliveries.
 func (p *partition) firstUnsettled() int64 {
 	unsettled := func(g *group) int64 { return g.firstUnsettled(p.index) }
-	return min(p.floors().unsettled.lowest(p.topic.groupList, unsettled), p.end())
+	return min(p.groups().unsettled.lowest(p.topic.groupList, unsettled), p.end())
 }
 
 // firstUnsettled returns the lowest offset in the group's window, or its committed offset.

@@ -50,9 +50,11 @@ func (p *partition) exemptStart() int64 {
 	if p.unsettled == 0 {
 		return earliest
 	}
-	var left int64 // it may count a record twice, because comparing the windows would have to read them
-	for _, g := range p.topic.groupList {
-		left += int64(g.window(p.index).records) + max(earliest-g.committed[p.index], 0)
+	left := int64(p.groups().inWindows) // it may count a record twice, because comparing windows would read them
+	if p.firstCommitted() < earliest {  // some group replays
+		for _, g := range p.topic.groupList {
+			left += max(earliest-g.committed[p.index], 0)
+		}
 	}
 	return earliest - min(left, p.unsettled)
 }

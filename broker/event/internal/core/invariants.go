@@ -149,14 +149,21 @@ func (t *topicState) verifyGroupIndex() error {
 	if !slices.Equal(x.hadDeadLetters.sorted(), filter(t.groupList.sorted(), hadDeadLetters)) {
 		return errors.New("the list of groups with dead letters differs from the groups")
 	}
+	inWindows := make([]int, len(t.partitions))
 	for i, g := range t.groupList {
 		isBelow := func(f floor, offset int64) bool {
 			return f.nodes != nil && offset < f.nodes[len(f.nodes)/2+i].offset
 		}
-		for p, f := range x.floors {
+		for p, f := range x.partitions {
 			if isBelow(f.committed, g.committed[p]) || isBelow(f.unsettled, g.firstUnsettled(p)) {
 				return fmt.Errorf("group %s is below its bound in partition %d", g.name, p)
 			}
+			inWindows[p] += g.window(p).records
+		}
+	}
+	for p, sums := range x.partitions {
+		if sums.inWindows != inWindows[p] {
+			return fmt.Errorf("partition %d: windows have %d records, counted as %d", p, inWindows[p], sums.inWindows)
 		}
 	}
 	return nil
@@ -204,7 +211,7 @@ func (p *partition) verifyCounts() error {
 		return fmt.Errorf("%d of %d records of its history are unsettled", p.unsettled, p.earliest()-p.oldest())
 	}
 	isNeeded := func(g *group) bool {
-		return p.topic.describeGroup(g).Partitions[p.index].Committed <= p.unsettledStart()
+		return p.topic.describePartitions(g)[p.index].Committed <= p.unsettledStart()
 	}
 	if p.unsettled > 0 && !slices.ContainsFunc(p.topic.groupList.sorted(), isNeeded) {
 		return fmt.Errorf("offset %d counts as unsettled, but all groups have settled it", p.unsettledStart())
@@ -291,7 +298,9 @@ func (k *keyState) verify() error {
 			return fmt.Errorf("partition %d: %d records are in flight, but %d are counted", i, n, w.inFlight)
 		}
 		var records, bytes int
+		var counted window
 		for _, e := range w.entries {
+			counted.count(e, 1)
 			places := 0
 			for _, q := range []entryQueue{w.ready, w.backingOff, k.suspects, k.primes} {
 				if e.place < len(q) && q[e.place] == e {
@@ -316,6 +325,10 @@ func (k *keyState) verify() error {
 				records++
 				bytes += w.heldBackAt(e, n).Record.Size()
 			}
+		}
+		if counted.failing != w.failing || counted.keyless != w.keyless {
+			return fmt.Errorf("partition %d: %d failing and %d keyless entries, counted as %d and %d",
+				i, counted.failing, counted.keyless, w.failing, w.keyless)
 		}
 		if records != w.records || bytes != w.bytes || records > k.limits.capacity {
 			return fmt.Errorf("partition %d: %d records of %d bytes, counted as %d of %d",

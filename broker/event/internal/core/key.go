@@ -271,7 +271,7 @@ func (t *topicState) settleByKey(m *member, s *base.Settlement, why cause, now i
 	}
 	// The entry stays the head, so the later records of its key cannot overtake it during the back-off.
 	if outcome == base.Retry {
-		failAttempt(&e.Failures)
+		w.failAttempt(e)
 		g.keepReason(t.replicated, &e.Retries, why.reason)
 	}
 	if t.clears(why) {
@@ -293,7 +293,9 @@ func (t *topicState) settleByKey(m *member, s *base.Settlement, why cause, now i
 
 // leave ends the deliveries of a member that leaves.
 func (k *keyState) leave(m *member) {
-	k.release(func(e *entry) bool { return e.holder == m })
+	if m.held > 0 { // only saves time
+		k.release(func(e *entry) bool { return e.holder == m })
+	}
 	k.turns.forget(m)
 	m.remove()
 	k.group.revoke(0, 0) // wakes the other members
@@ -303,7 +305,7 @@ func (k *keyState) leave(m *member) {
 func (k *keyState) seek(partition int, offset int64) {
 	w := &k.windows[partition]
 	entries := w.sorted()
-	k.account.count(-w.bytes)
+	k.countRecords(w, -w.records, -w.bytes)
 	*w = window{
 		source:       w.source,
 		group:        w.group,
@@ -339,7 +341,7 @@ func (k *keyState) restartWindow(partition int) {
 	for _, e := range w.sorted() {
 		if !e.Letter {
 			k.endDelivery(e)
-			e.Failures = 0
+			w.setFailures(e, 0)
 			e.Retries = stored.Retries{}
 			e.Rests = 0
 			e.Suspect = false

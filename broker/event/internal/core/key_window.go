@@ -51,6 +51,8 @@ type window struct {
 	records, bytes int   // in entries and backlogs, without redeliveries
 	inFlight       int   // number of entries in flight
 	redeliveries   int   // number of entries that are redeliveries
+	failing        int   // number of entries with a failed attempt
+	keyless        int   // number of entries without a key
 	last           int64 // number of the last entry
 	replays        int64 // the records below this offset have come from the history
 	holdsHistory   bool  // these records keep the history from expiring; that needs a call of codec.Replays
@@ -137,7 +139,30 @@ func (w *window) firstOffset() int64 {
 // fix follows a change of the entry's record or backlog.
 func (w *window) fix(e *entry) {
 	w.entries.fix(e)
-	w.source.floors().unsettled.lower(int(w.group.index), e.lowest)
+	w.source.groups().unsettled.lower(int(w.group.index), e.lowest)
+}
+
+// count adds the entry to the counts of failing and keyless entries, or for n = -1 takes it out of them.
+func (w *window) count(e *entry, n int) {
+	if e.Failures > 0 {
+		w.failing += n
+	}
+	if e.Key == 0 {
+		w.keyless += n
+	}
+}
+
+// setFailures changes the number of an entry's failed attempts.
+func (w *window) setFailures(e *entry, failures int) {
+	w.failing += min(failures, 1) - min(e.Failures, 1)
+	e.Failures = failures
+}
+
+// failAttempt counts a failed attempt of the entry.
+func (w *window) failAttempt(e *entry) {
+	failures := e.Failures
+	failAttempt(&failures)
+	w.setFailures(e, failures)
 }
 
 // sorted returns the entries in the order in which they came.
@@ -233,9 +258,7 @@ func (k *keyState) admit(partition int) (size int, isHeldBack bool) {
 		w.redeliveries++
 		return e.Size, !k.addEntry(&e)
 	}
-	w.records++
-	w.bytes += e.Size
-	k.account.count(e.Size)
+	k.countRecords(w, 1, e.Size)
 	if head := w.heads[e.Key]; head != nil {
 		w.holdBack(head, stored.Numbered{Number: e.Offset, Record: e.record})
 		if head.Letter {
@@ -250,6 +273,14 @@ func (k *keyState) admit(partition int) (size int, isHeldBack bool) {
 	}
 	w.source.commit(k.group) // last, because the history must find the record in the window
 	return e.Size, isHeldBack
+}
+
+// countRecords counts records that enter the window, or with negative numbers records that leave it.
+func (k *keyState) countRecords(w *window, records, bytes int) {
+	w.records += records
+	w.bytes += bytes
+	w.source.groups().inWindows += records
+	k.account.count(bytes)
 }
 
 // addEntry adds a copy of the entry to its window, and reports whether it is a head.
@@ -312,9 +343,7 @@ func (k *keyState) removeHead(e *entry) bool {
 		k.account.countDeadLetters(-e.Size)
 		k.group.releaseID(e.partition, e.Offset)
 	} else {
-		w.records--
-		w.bytes -= e.Size
-		k.account.count(-e.Size)
+		k.countRecords(w, -1, -e.Size)
 	}
 	// The key goes on with its next redelivery, or otherwise with the head that has given way to redeliveries, and only
 	// then with the records that are held back (EX-24). These have no entry yet.
@@ -324,6 +353,7 @@ func (k *keyState) removeHead(e *entry) bool {
 	}
 	if next == nil && e.backlog.len() > 0 { // the entry goes on with the next record of its key
 		w.index.remove(e)
+		w.setFailures(e, 0)
 		e.EntryState = stored.EntryState{Number: e.Number, Key: e.Key}
 		w.popBacklog(e)
 		w.index.add(e)
@@ -350,9 +380,7 @@ func (k *keyState) removeHead(e *entry) bool {
 func (k *keyState) removeDisplaced(w *window, e *entry) {
 	head := w.heads[e.Key]
 	head.backlog.displaced = nil
-	w.records--
-	w.bytes -= e.Size
-	k.account.count(-e.Size)
+	k.countRecords(w, -1, -e.Size)
 	w.removeFromEntries(e)
 	k.replicated.estimateFreeEntry()
 	w.updateHeldFrom(head, head)

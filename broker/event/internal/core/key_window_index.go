@@ -35,13 +35,14 @@ const (
 	indexKinds
 )
 
-// addToEntries and removeFromEntries keep the index in step with the entries.
+// addToEntries and removeFromEntries keep the index and the counts in step with the entries.
 func (w *window) addToEntries(e *entry) {
 	if len(w.entries) >= indexedEntries && (w.index == nil || len(w.entries) > len(w.index.buckets)) {
 		w.buildIndex(len(w.entries))
 	}
 	w.entries.Push(e)
 	w.fix(e)
+	w.count(e, 1)
 	w.index.add(e)
 }
 
@@ -55,6 +56,7 @@ func (w *window) buildIndex(entries int) {
 
 func (w *window) removeFromEntries(e *entry) {
 	w.entries.remove(e)
+	w.count(e, -1)
 	if w.index == nil {
 		return
 	}

@@ -152,7 +152,7 @@ func (t *topicState) describeUnsettled(g *group) string {
 	if g.isPaused() {
 		return text + ", and the group is paused"
 	}
-	for i, p := range t.describeGroup(g).Partitions {
+	for i, p := range t.describePartitions(g) {
 		onDisk := g.deliveries.deadOnDisk
 		if p.Lag == 0 || (onDisk != nil && t.replicated.isFirstDamaged(onDisk.Offered[i])) {
 			continue

@@ -17,7 +17,7 @@ func (b *Broker) SetPaused(topic, group string, paused bool) (bool, error) {
 		g.endIdleWait(true) // a drain must learn of it
 	default:
 		g.pausedSince = 0
-		g.wakeHolders(0)
+		g.wakeTakers()
 	}
 	return true, nil
 }
@@ -49,7 +49,16 @@ func (b *Broker) RetryNow(topic, group string, only *base.Position) (ended int, 
 	}
 	ended = t.endBackoffs(g, only)
 	if ended > 0 {
-		g.wakeHolders(0)
+		g.wakeTakers()
 	}
 	return ended, nil
+}
+
+// wakeTakers follows a call that has made records available, and has ended no delivery.
+func (g *group) wakeTakers() {
+	if g.keys != nil {
+		g.wake(0) // each member that waits watches all partitions
+	} else {
+		g.wakeHolders(0)
+	}
 }

@@ -58,15 +58,18 @@ func (t *topicState) spare(m *member) {
 
 func (g *group) hasFailedReturn() bool {
 	if k := g.keys; k != nil {
-		hasFailed := func(e *entry) bool { return e.Retries.StopLosses > freeReturns }
-		return slices.ContainsFunc(k.suspects, hasFailed) ||
-			slices.ContainsFunc(k.windows, func(w window) bool { return slices.ContainsFunc(w.backingOff, hasFailed) })
+		backsOff := func(w window) bool { return slices.ContainsFunc(w.backingOff, (*entry).hasFailedReturn) }
+		k.mayHaveFailedReturn = k.mayHaveFailedReturn &&
+			(slices.ContainsFunc(k.suspects, (*entry).hasFailedReturn) || slices.ContainsFunc(k.windows, backsOff))
+		return k.mayHaveFailedReturn
 	}
 	d := g.deliveries
 	return d != nil && slices.ContainsFunc(base.Partitions(d.backingOff&g.waiting()), func(i int) bool {
 		return d.progress[i].retriesOf(g.atRedelivery()&base.Bit(i) != 0).StopLosses > freeReturns
 	})
 }
+
+func (e *entry) hasFailedReturn() bool { return e.Retries.StopLosses > freeReturns }
 
 // yields reports whether the member takes a retry only if it finds no other record (SV-27, SV-39).
 func (m *member) yields(now int64) bool { return now < max(m.YieldsUntil, m.SparedUntil) }

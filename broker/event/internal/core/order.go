@@ -106,7 +106,7 @@ func (t *topicState) move(g *group, p *partition, offset int64) {
 	g.revoke(base.Bit(p.index)&^d.redelivering, 0)
 	p.removeGroup(g, g.committed[p.index])
 	g.committed[p.index] = offset
-	p.floors().lower(g, offset)
+	p.groups().lower(g, offset)
 	p.addGroup(g)
 	t.trackReplay(g, p)
 }

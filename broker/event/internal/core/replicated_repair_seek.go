@@ -57,7 +57,7 @@ func (t *topicState) chosenPartitions(s *remote.Seek) ([]int, error) {
 
 // planSeek returns a step for each of the partitions in which the seek changes something.
 func (t *topicState) planSeek(g *group, s *remote.Seek, partitions []int) (steps []remote.SeekStep, err error) {
-	positions := t.describeGroup(g).Partitions
+	positions := t.describePartitions(g)
 	for _, i := range partitions {
 		to, stays, err := t.repairTarget(g, &t.partitions[i], positions[i].Committed, s)
 		if err != nil {
@@ -99,7 +99,7 @@ func (t *topicState) repairTarget(g *group, p *partition, committed int64, s *re
 
 // recountSeek returns the agreed steps that are still needed, with their current counts, or why they are refused.
 func (t *topicState) recountSeek(g *group, s *remote.Seek) (steps []remote.SeekStep, refusal string) {
-	positions := t.describeGroup(g).Partitions
+	positions := t.describePartitions(g)
 	for _, plan := range s.Agreed {
 		i := plan.Partition
 		if t.history != nil && s.To != remote.ToOffset { // it may drop records while the operator reads the plan
@@ -182,7 +182,7 @@ func (w *window) heldBackOffset(e *entry, i int) int64 { return w.heldBackAt(e, 
 
 // countBacklog counts what the group will still get from these partitions.
 func (t *topicState) countBacklog(g *group, partitions []int) (b remote.Backlog) {
-	positions := t.describeGroup(g).Partitions
+	positions := t.describePartitions(g)
 	nextDue := int64(base.Never)
 	for _, i := range partitions {
 		records := GroupView{t, g}.Records(i)

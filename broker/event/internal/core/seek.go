@@ -80,7 +80,7 @@ func (b *Broker) SeekTo(topic, group string, start int64) (base.Moved, error) {
 	t.history.dropExpired()
 	var to []base.Position
 	var staying []int
-	for i, p := range t.describeGroup(g).Partitions {
+	for i, p := range t.describePartitions(g) {
 		offset, stays, err := t.seekTarget(g, &t.partitions[i], p.Committed, start)
 		if err != nil {
 			return base.Moved{}, err

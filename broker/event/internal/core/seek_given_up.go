@@ -47,7 +47,7 @@ func (t *topicState) countPassed(to []base.Position) (passed base.GivenUp) {
 
 // countUnhandled counts the lag and the dead letters of a group.
 func (t *topicState) countUnhandled(g *group) (unhandled base.GivenUp) {
-	for _, p := range t.describeGroup(g).Partitions {
+	for _, p := range t.describePartitions(g) {
 		unhandled.Records += p.Lag
 		unhandled.DeadLetters += p.DeadLetters
 	}

@@ -110,7 +110,7 @@ func (w *window) findStart(c *clock, at, limit int64) int64 {
 }
 
 // seekTarget returns the offset to which a seek to the start moves the group in the partition. committed is the offset
-// that describeGroup returns.
+// that describePartitions returns.
 //
 // A seek empties the window, and so loses the window-only records, which the log no longer has. If the start asks for
 // such a record, the seek fails. But if it asks for exactly what the group gets anyway, the group stays where it is.

@@ -119,21 +119,36 @@ func (v View) Describe() base.TopicDescription {
 
 func (t *topicState) describeGroup(g *group) base.GroupDescription {
 	members := slices.Sorted(maps.Keys(g.byName))
+	partitions := t.describePartitions(g)
+	for i := 0; len(members) > 0 && g.keys == nil && i < len(partitions); i++ {
+		partitions[i].Owner = &members[i%len(members)]
+	}
+	if g.keys != nil {
+		for _, e := range g.keys.inFlight {
+			if p := &partitions[e.partition]; !p.InFlight || e.Since < p.Since.UnixMilli() {
+				p.InFlight = true
+				p.Since = time.UnixMilli(e.Since)
+			}
+		}
+	}
+	return base.GroupDescription{Name: g.name, Members: members, Partitions: partitions}
+}
+
+// describePartitions returns the group's offsets and counts. It leaves out the owners, and the deliveries of a group
+// ordered by key.
+func (t *topicState) describePartitions(g *group) []base.GroupPartition {
 	partitions := make([]base.GroupPartition, len(t.partitions))
 	for i := range partitions {
 		p := &partitions[i]
 		p.Committed = g.committed[i]
 		p.Lag = int(t.partitions[i].end() - p.Committed)
 		p.InFlight = g.inFlight&base.Bit(i) != 0
-		if len(members) > 0 && g.keys == nil {
-			p.Owner = &members[i%len(members)]
-		}
 		if g.deliveries != nil {
 			g.deliveries.describe(p, i)
 		}
 		g.window(i).describe(p)
 	}
-	return base.GroupDescription{Name: g.name, Members: members, Partitions: partitions}
+	return partitions
 }
 
 // describe sets the fields that only workers change.
@@ -155,12 +170,11 @@ func (d *deliveryState) describe(p *base.GroupPartition, partition int) {
 func (w *window) describe(p *base.GroupPartition) {
 	p.Lag += w.records + w.redeliveries
 	p.DeadLetters -= w.redeliveries
-	since := int64(base.Never)
-	for _, e := range w.entries {
-		if e.holder != nil {
-			p.InFlight = true
-			since = min(since, e.Since)
-		}
+	candidates := w.entries
+	if w.redeliveries == 0 { // the heap then has the lowest record first
+		candidates = candidates[:min(len(candidates), 1)]
+	}
+	for _, e := range candidates {
 		switch {
 		case !e.Letter && e.Offset < p.Committed:
 			p.Committed = e.Offset
@@ -171,9 +185,6 @@ func (w *window) describe(p *base.GroupPartition) {
 				p.Attempts = 0
 			}
 		}
-	}
-	if since != base.Never {
-		p.Since = time.UnixMilli(since)
 	}
 }
 
@@ -196,14 +207,9 @@ func (b *Broker) Progress(topic, group string) (base.Progress, error) {
 		p.InFlight[i] = 1
 	}
 	for i, w := range g.keys.allWindows() {
-		refused := g.keys.opensAt(i) == base.Never
-		for _, e := range w.entries {
-			if e.holder != nil {
-				p.InFlight[i]++
-			}
-			refused = refused && (e.Refused || !w.isHead(e))
-		}
-		if refused {
+		p.InFlight[i] = w.inFlight
+		mayGoOn := func(e *entry) bool { return !e.Refused && w.isHead(e) }
+		if g.keys.opensAt(i) == base.Never && !slices.ContainsFunc(w.entries, mayGoOn) {
 			p.Refused |= base.Bit(i)
 		}
 	}

@@ -4,10 +4,8 @@ import (
 	"cmp"
 	"iter"
 	"math/bits"
-	"sort"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
-	"github.com/eventbroker/eventbroker/broker/event/internal/pqueue"
 	"github.com/eventbroker/eventbroker/broker/event/internal/stored"
 )
 
@@ -30,13 +28,8 @@ func (v GroupView) Work() (inFlight, retrying, heldBack int) {
 		inFlight = len(g.keys.inFlight)
 		for i := range g.keys.windows {
 			w := &g.keys.windows[i]
-			heldBack += w.records + w.redeliveries - len(w.heads)
-			for _, e := range w.entries {
-				retrying += min(e.Failures, 1)
-				if e.Key == 0 { // it is a head, but heads does not have it
-					heldBack--
-				}
-			}
+			heldBack += w.records + w.redeliveries - len(w.heads) - w.keyless // heads lacks those without a key
+			retrying += w.failing
 		}
 	case g.deliveries != nil:
 		for _, p := range g.deliveries.progress {
@@ -121,49 +114,6 @@ func (v GroupView) Unsettled(partition int, from int64) iter.Seq[base.ConsumerRe
 			}
 		}
 		View{v.topic}.Records(partition, max(from, v.group.committed[partition]))(yield)
-	}
-}
-
-// A keyCursor is at a record of an entry or of its backlog.
-type keyCursor struct {
-	entry  *entry
-	index  int             // in the backlog, or -1 for the entry's own record
-	record stored.Numbered // has only the offset if index is -1
-}
-
-func (c *keyCursor) Before(other *keyCursor) bool { return c.record.Number < other.record.Number }
-
-// recordsFrom merges the records of all keys from the offset on, by their offsets.
-func (w *window) recordsFrom(from int64) iter.Seq[stored.Numbered] {
-	return func(yield func(stored.Numbered) bool) {
-		var cursors pqueue.Queue[*keyCursor]
-		addHeldBack := func(e *entry, index int) {
-			if index < e.backlog.len() {
-				cursors.Add(&keyCursor{e, index, w.heldBackAt(e, index)})
-			}
-		}
-		for _, e := range w.entries {
-			if !e.Letter && e.Offset >= from {
-				cursors.Add(&keyCursor{e, -1, stored.Numbered{Number: e.Offset}})
-				continue
-			}
-			isWanted := func(i int) bool { return w.heldBackAt(e, i).Number >= from }
-			if e.backlog.len() > 0 && isWanted(0) { // the search would read blocks from the middle of the backlog
-				addHeldBack(e, 0)
-				continue
-			}
-			addHeldBack(e, sort.Search(e.backlog.len(), isWanted))
-		}
-		for len(cursors) > 0 {
-			c := cursors.RemoveFirst()
-			if c.index < 0 {
-				c.record.Record = w.entryRecord(c.entry)
-			}
-			if !yield(c.record) {
-				return
-			}
-			addHeldBack(c.entry, c.index+1)
-		}
 	}
 }
 

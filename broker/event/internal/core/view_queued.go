@@ -76,7 +76,7 @@ func (b *Broker) HoldsUp(topic, group string, partition int, offset int64) (bool
 		return false, err
 	}
 	if g.keys == nil {
-		return t.describeGroup(g).Partitions[partition].Lag > 1, nil
+		return t.describePartitions(g)[partition].Lag > 1, nil
 	}
 	return slices.ContainsFunc(g.window(partition).entriesAt(offset), func(e *entry) bool {
 		hasBacklog := e.backlog != nil && (e.backlog.len() > 0 || e.backlog.displaced != nil)
