@@ -1,6 +1,7 @@
 package core
 
 import (
+	"fmt"
 	"math/rand/v2"
 	"slices"
 	"testing"
@@ -9,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/block"
 )
 
 func TestFloor_FindsWhatAScanFinds(t *testing.T) {
@@ -54,5 +56,43 @@ func TestFloor_ReadsAFewGroupsForEachMove(t *testing.T) {
 			f.lowest(groups, func(g *group) int64 { reads++; return g.committed[0] })
 		}
 		assert.LessOrEqual(t, reads, 2*3*n, "%d groups", n)
+	}
+}
+
+// The model has too few groups for a floor. Each call of the replica checks the bounds.
+func TestFloors_FollowTheGroupsOfATopic(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 1))
+	r := newReplica(t, 999, 2)
+	r.call(1, func() { block.Must(r.Broker.Retain("t", base.Retention{MaxBytes: 4000})) })
+	members := map[string]base.Member{}
+	for range 3000 {
+		name, partition := fmt.Sprint("g", random.IntN(3*fewGroups)), random.IntN(2)
+		m, hasJoined := members[name]
+		p := &r.Broker.topics.lookUp("t").partitions[partition]
+		switch step := random.IntN(40); {
+		case !hasJoined:
+			order := []base.Order{base.ByKey, base.ByPartition}[random.IntN(2)]
+			members[name] = r.join(1, name, "m", base.Rules{Order: order})
+		case step == 0:
+			r.call(1, func() { block.Must(r.Broker.DeleteGroup("t", name)) })
+			delete(members, name)
+		case step == 1:
+			r.call(1, func() { block.Must(r.Broker.Seek("t", name, partition, p.oldest())) })
+		case step == 2:
+			r.restart()
+			continue
+		case step < 6:
+			r.send(partition, fmt.Sprint(random.IntN(5)))
+		default:
+			for _, record := range r.next(m, 5, base.NextOptions{}, base.Batch{}).Records {
+				r.settle(m, record, []base.Outcome{base.Ack, base.Ack, base.Retry}[random.IntN(3)])
+			}
+		}
+		committed, unsettled := p.end(), p.end()
+		for _, g := range p.topic.groupList {
+			committed = min(committed, g.committed[partition])
+			unsettled = min(unsettled, g.firstUnsettled(partition))
+		}
+		require.Equal(t, []int64{committed, unsettled}, []int64{p.firstCommitted(), p.firstUnsettled()})
 	}
 }

@@ -71,16 +71,31 @@ func (x *groupIndex) trackDeadLetters(g *group) {
 
 func (p *partition) groups() *partitionGroups { return &p.topic.groupIndex.partitions[p.index] }
 
+// fewGroups is the number of groups up to which reading them all is quicker than a [floor].
+const fewGroups = 4
+
 // firstCommitted returns the lowest committed offset, or the end if the topic has no groups.
 func (p *partition) firstCommitted() int64 {
-	committed := func(g *group) int64 { return g.committed[p.index] }
-	return min(p.groups().committed.lowest(p.topic.groupList, committed), p.end())
+	groups, first := p.topic.groupList, p.end()
+	if len(groups) > fewGroups {
+		return p.groups().committed.lowest(groups, func(g *group) int64 { return g.committed[p.index] })
+	}
+	for _, g := range groups {
+		first = min(first, g.committed[p.index])
+	}
+	return first
 }
 
 // firstUnsettled returns an offset below which all groups have settled all records, apart from redeliveries.
 func (p *partition) firstUnsettled() int64 {
-	unsettled := func(g *group) int64 { return g.firstUnsettled(p.index) }
-	return min(p.groups().unsettled.lowest(p.topic.groupList, unsettled), p.end())
+	groups, first := p.topic.groupList, p.end()
+	if len(groups) > fewGroups {
+		return p.groups().unsettled.lowest(groups, func(g *group) int64 { return g.firstUnsettled(p.index) })
+	}
+	for _, g := range groups {
+		first = min(first, g.firstUnsettled(p.index))
+	}
+	return first
 }
 
 // firstUnsettled returns the lowest offset in the group's window, or its committed offset.
