@@ -118,9 +118,12 @@ func (t *topicState) verify() error {
 			return fmt.Errorf("group %s: %w", name, err)
 		}
 	}
-	isUnknown := func(g *group) bool { return t.groups[g.name] != g }
+	isUnknown := func(g *group) bool { return t.groups[g.name] != g || t.groupList[g.index] != g }
 	if len(t.groupList) != len(t.groups) || slices.ContainsFunc(t.groupList, isUnknown) {
 		return errors.New("the list of groups differs from their map")
+	}
+	if err := t.verifyGroupIndex(); err != nil {
+		return err
 	}
 	if m := t.lastFound; m != nil && m.group != nil && t.member(m.group.name, m.name) != m {
 		return fmt.Errorf("member %s of group %s is cached but does not exist", m.name, m.group.name)
@@ -134,6 +137,36 @@ func (t *topicState) verify() error {
 		}
 	}
 	return t.history.verify()
+}
+
+// verifyGroupIndex compares the index with the groups. It makes no search, because that would correct the bounds.
+func (t *topicState) verifyGroupIndex() error {
+	x := &t.groupIndex
+	hadDeadLetters := func(g *group) bool { return g.hadDeadLetters }
+	if n := len(filter(t.groupList, func(g *group) bool { return g.keys != nil })); n != x.byKey {
+		return fmt.Errorf("%d groups are ordered by key, but %d are counted", n, x.byKey)
+	}
+	if !slices.Equal(x.hadDeadLetters.sorted(), filter(t.groupList.sorted(), hadDeadLetters)) {
+		return errors.New("the list of groups with dead letters differs from the groups")
+	}
+	inWindows := make([]int, len(t.partitions))
+	for i, g := range t.groupList {
+		isBelow := func(f floor, offset int64) bool {
+			return f.nodes != nil && offset < f.nodes[len(f.nodes)/2+i].offset
+		}
+		for p, f := range x.partitions {
+			if isBelow(f.committed, g.committed[p]) || isBelow(f.unsettled, g.firstUnsettled(p)) {
+				return fmt.Errorf("group %s is below its bound in partition %d", g.name, p)
+			}
+			inWindows[p] += g.window(p).records
+		}
+	}
+	for p, sums := range x.partitions {
+		if sums.inWindows != inWindows[p] {
+			return fmt.Errorf("partition %d: windows have %d records, counted as %d", p, inWindows[p], sums.inWindows)
+		}
+	}
+	return nil
 }
 
 // verify compares the segments with their records. h may be nil.
@@ -178,7 +211,7 @@ func (p *partition) verifyCounts() error {
 		return fmt.Errorf("%d of %d records of its history are unsettled", p.unsettled, p.earliest()-p.oldest())
 	}
 	isNeeded := func(g *group) bool {
-		return p.topic.describeGroup(g).Partitions[p.index].Committed <= p.unsettledStart()
+		return p.topic.describePartitions(g)[p.index].Committed <= p.unsettledStart()
 	}
 	if p.unsettled > 0 && !slices.ContainsFunc(p.topic.groupList.sorted(), isNeeded) {
 		return fmt.Errorf("offset %d counts as unsettled, but all groups have settled it", p.unsettledStart())
@@ -265,7 +298,9 @@ func (k *keyState) verify() error {
 			return fmt.Errorf("partition %d: %d records are in flight, but %d are counted", i, n, w.inFlight)
 		}
 		var records, bytes int
+		var counted window
 		for _, e := range w.entries {
+			counted.count(e, 1)
 			places := 0
 			for _, q := range []entryQueue{w.ready, w.backingOff, k.suspects, k.primes} {
 				if e.place < len(q) && q[e.place] == e {
@@ -290,6 +325,10 @@ func (k *keyState) verify() error {
 				records++
 				bytes += w.heldBackAt(e, n).Record.Size()
 			}
+		}
+		if counted.failing != w.failing || counted.keyless != w.keyless {
+			return fmt.Errorf("partition %d: %d failing and %d keyless entries, counted as %d and %d",
+				i, counted.failing, counted.keyless, w.failing, w.keyless)
 		}
 		if records != w.records || bytes != w.bytes || records > k.limits.capacity {
 			return fmt.Errorf("partition %d: %d records of %d bytes, counted as %d of %d",
@@ -323,6 +362,9 @@ func (t *topicState) verifyDeliveries(g *group) error {
 		if p.deadLetters != listed[i]+len(p.redeliveries) {
 			return fmt.Errorf("partition %d: counts %d dead letters instead of %d and %d",
 				i, p.deadLetters, listed[i], len(p.redeliveries))
+		}
+		if p.deadLetters > 0 && !g.hadDeadLetters {
+			return fmt.Errorf("partition %d: searches for ids would miss its dead letters", i)
 		}
 		if last := t.broker.lastDelivery.Load(); p.delivery > last {
 			return fmt.Errorf("partition %d: delivery %d is after the last delivery, %d", i, p.delivery, last)
