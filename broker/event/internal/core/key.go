@@ -298,6 +298,10 @@ func (k *keyState) leave(m *member) {
 	}
 	k.turns.forget(m)
 	m.remove()
+	if k.group.hasUnlogged() { // another service must log what this one has taken from the list
+		k.group.revoke(0, 0)
+		return
+	}
 	k.group.wakeWatcher() // for the member's records, and because it may have had the timer
 	k.group.trackRevocation(0)
 }

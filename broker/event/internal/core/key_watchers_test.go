@@ -94,3 +94,21 @@ func TestKeyWatchers_TheTimerOfADelayedRecordIsHandedOn(t *testing.T) {
 		})
 	}
 }
+
+func TestKeyWatchers_ALeaveHandsOnTheDeadLettersToLog(t *testing.T) {
+	inIdleGroup(t, 2, func(t *testing.T, g *idleGroup) {
+		block.Must(g.topic.Publish(0, "x"))
+		synctest.Wait()
+		require.True(t, block.Must(g.broker.Reject("t", "g", 0, 0)))
+		leaver, other := g.consumers[0], g.consumers[1]
+		require.Len(t, block.Must(leaver.TakeUnlogged(0)).Deliveries, 1)
+		changed := other.WatchDeliveries()
+		require.Empty(t, block.Must(other.TakeUnlogged(0)).Deliveries)
+		block.Must(leaver.Leave())
+		select {
+		case <-changed:
+		default:
+			t.Error("the other service does not hear of the list")
+		}
+	})
+}
