@@ -31,6 +31,8 @@ int batch_get_messages(Batch *batch, PyObject *self, PyObject *messages) {
             return 0;
         batch->size += (int64_t)sizeof(eb_event_message) + payload.size;
     }
+    if (batch->size > EB_EVENT_MAX_BATCH_BYTES) /* the Python method copies no batch that is too large */
+        return 0;
     if (!allocate(batch, sizeof(int64_t)))
         return 0;
     eb_event_message *head = batch->data;

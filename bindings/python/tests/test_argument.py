@@ -214,6 +214,19 @@ def test_a_batch_is_not_read_beyond_its_limit_in_bytes() -> None:
         assert broker.describe("t").partitions[0].next == 0
 
 
+def test_a_batch_with_too_many_bytes_is_not_copied() -> None:
+    longest = bytes(1 << 20)
+    with EventBroker.at("memory:", binary=True) as broker:
+        broker.create("t")
+        tracemalloc.start()
+        try:
+            with pytest.raises(ValueError, match="messages: have more than 268435456 bytes"):
+                broker.publish_many("t", [(0, longest)] * 257)
+            assert tracemalloc.get_traced_memory()[1] < 10 * len(longest)
+        finally:
+            tracemalloc.stop()
+
+
 class Three(list[Any]):
     """A list that reports a length of 2, but has 3 items."""
 
