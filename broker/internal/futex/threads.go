@@ -10,36 +10,35 @@ import (
 // processor back from any thread that is in C or in the kernel. If that processor is running and none is idle, the
 // thread waits until Go's monitor thread frees one, which takes longer than a send to a file.
 //
-// So a [Gate] and a [Latch] block with a plain system call, after which the thread still knows its last processor.
-// And for a crowd of threads, the runtime gets more processors, so that two running threads rarely want the same.
+// So once a crowd of threads has waited at latches, the runtime gets more processors, and two running threads rarely
+// want the same. From then on a [Gate] and a [Latch] block with a plain system call, after which the thread still knows
+// its last processor. Either step alone would be slower than Go's own waiting.
 
 const (
-	crowd           = 12 // threads that are blocked at once
+	crowd           = 3 // threads that wait at once
 	crowdProcessors = 8
 )
 
 var (
 	expectsThreads bool
-	blocked        atomic.Int32 // threads in block
+	waiting        atomic.Int32 // threads at latches, before the first crowd
 	hasHadCrowd    atomic.Bool
 )
 
-// ExpectThreads says that most callers are threads of C. It must precede the first use of a [Gate] or a [Latch].
+// ExpectThreads says that most callers are threads of C. It must precede the first use of a [Latch].
 func ExpectThreads() { expectsThreads = Supported }
 
-// block returns when the word may have changed from this value.
-func block(word *atomic.Uint32, value uint32) {
-	if blocked.Add(1) == crowd && !hasHadCrowd.Swap(true) && os.Getenv("GOMAXPROCS") == "" {
+// countWaiting adds to the threads that wait, and prepares the runtime for the first crowd.
+func countWaiting(by int32) {
+	if waiting.Add(by) == crowd && !hasHadCrowd.Swap(true) && os.Getenv("GOMAXPROCS") == "" {
 		if runtime.GOMAXPROCS(0) < crowdProcessors { // any other call would stop Go from following the CPU quota
 			runtime.GOMAXPROCS(crowdProcessors)
 		}
 	}
-	wait(word, value)
-	blocked.Add(-1)
 }
 
 // A Gate stands before a mutex of Go, and lets one thread of C pass at a time, so that the others wait in the kernel.
-// It does nothing without [ExpectThreads]. The zero value is free.
+// The zero value is free.
 type Gate struct{ state atomic.Uint32 }
 
 // Values of Gate.state.
@@ -49,19 +48,22 @@ const (
 	contended // taken, and other threads may be blocked
 )
 
-// Enter waits until the gate is free, and takes it.
-func (g *Gate) Enter() {
-	if !expectsThreads || g.state.CompareAndSwap(free, taken) {
-		return
+// Enter waits until the gate is free, and takes it. Before the first crowd, it only returns false.
+func (g *Gate) Enter() bool {
+	if !hasHadCrowd.Load() {
+		return false
 	}
-	for g.state.Swap(contended) != free {
-		block(&g.state, contended)
+	if !g.state.CompareAndSwap(free, taken) {
+		for g.state.Swap(contended) != free {
+			wait(&g.state, contended)
+		}
 	}
+	return true
 }
 
-// Leave frees the gate.
+// Leave frees the gate after Enter has returned true.
 func (g *Gate) Leave() {
-	if expectsThreads && g.state.Swap(free) == contended {
+	if g.state.Swap(free) == contended {
 		wakeOne(&g.state)
 	}
 }
@@ -69,26 +71,31 @@ func (g *Gate) Leave() {
 // A Latch lets one caller wait until another opens it, once. Get it from [NewLatch], and do not copy it after that.
 type Latch struct {
 	opened chan struct{} // nil if the thread waits in the kernel
+	counts bool          // for the first crowd
 	isOpen atomic.Uint32
 	next   *Latch // the woken thread opens it
 }
 
-// NewLatch returns a latch that is not open. With inKernel, a thread waits in the kernel if threads are expected.
+// NewLatch returns a latch that is not open. Only with inKernel may the thread wait in the kernel.
 func NewLatch(inKernel bool) Latch {
-	if inKernel && expectsThreads {
+	if inKernel && hasHadCrowd.Load() {
 		return Latch{}
 	}
-	return Latch{opened: make(chan struct{})}
+	return Latch{opened: make(chan struct{}), counts: inKernel && expectsThreads}
 }
 
 // Wait returns when the latch is open. Each latch needs this call.
 func (l *Latch) Wait() {
+	if l.counts {
+		countWaiting(1)
+		defer countWaiting(-1)
+	}
 	if l.opened != nil {
 		<-l.opened
 		return
 	}
 	for l.isOpen.Load() == 0 {
-		block(&l.isOpen, 0)
+		wait(&l.isOpen, 0)
 	}
 	if l.next != nil {
 		l.next.Open()

@@ -13,7 +13,16 @@ import (
 func expectThreads(t *testing.T) {
 	t.Helper()
 	ExpectThreads()
-	t.Cleanup(func() { expectsThreads = false })
+	t.Cleanup(func() {
+		expectsThreads = false
+		hasHadCrowd.Store(false)
+	})
+}
+
+func expectCrowd(t *testing.T) {
+	t.Helper()
+	expectThreads(t)
+	hasHadCrowd.Store(true)
 }
 
 // blockAll returns when this many threads are blocked at latches, with a function that releases them.
@@ -25,7 +34,7 @@ func blockAll(t *testing.T, count int32) (release func()) {
 		latches[i] = new(NewLatch(true))
 		threads.Go(latches[i].Wait)
 	}
-	require.Eventually(t, func() bool { return blocked.Load() == count }, time.Minute, time.Millisecond)
+	require.Eventually(t, func() bool { return waiting.Load() == count }, time.Minute, time.Millisecond)
 	return func() {
 		OpenAll(latches)
 		threads.Wait()
@@ -33,8 +42,9 @@ func blockAll(t *testing.T, count int32) (release func()) {
 }
 
 func TestGate_LetsOneThreadPassAtATime(t *testing.T) {
-	expectThreads(t)
 	var g Gate
+	require.False(t, g.Enter(), "before a crowd")
+	expectCrowd(t)
 	var threads sync.WaitGroup
 	passed := 0
 	g.Enter()
@@ -49,14 +59,14 @@ func TestGate_LetsOneThreadPassAtATime(t *testing.T) {
 			}
 		})
 	}
-	require.Eventually(t, func() bool { return blocked.Load() == 8 }, time.Minute, time.Millisecond)
+	require.Eventually(t, func() bool { return g.state.Load() == contended }, time.Minute, time.Millisecond)
 	g.Leave()
 	threads.Wait()
 	assert.Equal(t, 8*500, passed)
 }
 
 func TestLatch_MayOpenBeforeTheWait(t *testing.T) {
-	expectThreads(t)
+	expectCrowd(t)
 	for _, inKernel := range []bool{false, true} {
 		l := NewLatch(inKernel)
 		l.Open()
@@ -65,7 +75,7 @@ func TestLatch_MayOpenBeforeTheWait(t *testing.T) {
 }
 
 func TestOpenAll_LetsThreadsWakeEachOther(t *testing.T) {
-	expectThreads(t)
+	expectCrowd(t)
 	first, second, other := NewLatch(true), NewLatch(true), NewLatch(false)
 	OpenAll([]*Latch{&first, &other, &second})
 	other.Wait()
@@ -92,5 +102,6 @@ func TestLatch_OnlyACrowdGetsMoreProcessors(t *testing.T) {
 		hasHadCrowd.Store(false)
 		blockAll(t, c.threads)()
 		assert.Equal(t, c.after, runtime.GOMAXPROCS(0), c.name)
+		assert.Equal(t, c.threads >= crowd, NewLatch(true).opened == nil, "%s: waits in the kernel", c.name)
 	}
 }
