@@ -16,6 +16,9 @@ import (
 const (
 	crowd           = 12 // threads that are blocked at once
 	crowdProcessors = 8
+	// maxBlocked is about how many threads block at most. The library's own goroutines also come here, for example one
+	// for each waiting send at a Close. Each would get a new thread, and Go ends a process that has 10,000.
+	maxBlocked = 256
 )
 
 var (
@@ -26,6 +29,8 @@ var (
 
 // ExpectThreads says that most callers are threads of C. It must precede the first use of a [Gate] or a [Latch].
 func ExpectThreads() { expectsThreads = Supported }
+
+func mayBlock() bool { return expectsThreads && blocked.Load() < maxBlocked }
 
 // block returns when the word may have changed from this value.
 func block(word *atomic.Uint32, value uint32) {
@@ -49,19 +54,23 @@ const (
 	contended // taken, and other threads may be blocked
 )
 
-// Enter waits until the gate is free, and takes it.
-func (g *Gate) Enter() {
-	if !expectsThreads || g.state.CompareAndSwap(free, taken) {
-		return
+// Enter waits until the gate is free, and takes it. It returns false if the caller goes on without the gate.
+func (g *Gate) Enter() (isTaken bool) {
+	if !mayBlock() {
+		return false
+	}
+	if g.state.CompareAndSwap(free, taken) {
+		return true
 	}
 	for g.state.Swap(contended) != free {
 		block(&g.state, contended)
 	}
+	return true
 }
 
-// Leave frees the gate.
+// Leave frees the gate that Enter has taken.
 func (g *Gate) Leave() {
-	if expectsThreads && g.state.Swap(free) == contended {
+	if g.state.Swap(free) == contended {
 		wakeOne(&g.state)
 	}
 }
@@ -75,7 +84,7 @@ type Latch struct {
 
 // NewLatch returns a latch that is not open. With inKernel, a thread waits in the kernel if threads are expected.
 func NewLatch(inKernel bool) Latch {
-	if inKernel && expectsThreads {
+	if inKernel && mayBlock() {
 		return Latch{}
 	}
 	return Latch{opened: make(chan struct{})}

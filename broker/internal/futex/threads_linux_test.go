@@ -55,6 +55,14 @@ func TestGate_LetsOneThreadPassAtATime(t *testing.T) {
 	assert.Equal(t, 8*500, passed)
 }
 
+func TestBlock_TakesABoundedNumberOfThreads(t *testing.T) {
+	expectThreads(t)
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(0))
+	defer blockAll(t, maxBlocked)()
+	assert.False(t, new(Gate).Enter())
+	assert.NotNil(t, NewLatch(true).opened)
+}
+
 func TestLatch_MayOpenBeforeTheWait(t *testing.T) {
 	expectThreads(t)
 	for _, inKernel := range []bool{false, true} {
