@@ -65,7 +65,7 @@ type saver struct {
 	copyFrom      *store // has the old blocks if the saver writes a new file, otherwise nil
 	minimal       bool   // write nothing that can wait, because the disk is full
 	keepFree      int64  // bytes that must stay free for the next checkpoint
-	leastRoom     int64  // for the journal, unless the disk is full
+	leastRoom     int64  // for the journal; a full disk may give it less
 	secondCopyEnd int64  // blocks before this offset should make room for the second copy
 	grown         extent // unused space that evict has added to the file
 
@@ -156,7 +156,9 @@ func (s *saver) save(local *localState) (next epoch, err error) {
 	}
 	saved.Used = newSpace(s.used)
 	if s.copyFrom == nil {
-		s.leastRoom = s.tuning.roomForNames(local.machine.CountNames())
+		if s.leastRoom, err = s.affordableRoom(local); err != nil {
+			return next, err
+		}
 		dropped := newSpace(append(local.saved.Used.without(saved.Used), local.epoch.extent()))
 		saved.Added = s.added
 		saved.Retired = append(slices.Clip(s.kept), retired{saved.Start, dropped})
@@ -167,6 +169,25 @@ func (s *saver) save(local *localState) (next epoch, err error) {
 		return next, err
 	}
 	return s.writeCheckpoint(data.Bytes(), saved.Start)
+}
+
+// affordableRoom returns [tuning.roomForNames], or the present room if the disk lacks the space for that. The reserve
+// counts only on the present room. A larger one needs space three times: for itself, and twice in the reserve.
+func (s *saver) affordableRoom(local *localState) (int64, error) {
+	wanted := s.tuning.roomForNames(local.machine.CountNames())
+	present := local.reservedRoom(s.tuning)
+	if wanted <= present || s.minimal {
+		return min(wanted, present), nil
+	}
+	size := local.need(s.tuning, remote.Added).usable + 3*wanted - 2*present
+	if s.free.largest() >= size {
+		return wanted, nil
+	}
+	err := s.grow(size)
+	if errors.Is(err, broker.ErrDiskFull) {
+		return present, nil
+	}
+	return wanted, err
 }
 
 // writeCheckpoint writes a checkpoint with an empty journal. On a full disk, the journal gets less room.

@@ -236,6 +236,33 @@ func TestFullDisk(t *testing.T) {
 	must(b.Publish("t", 0, "there is room again"))
 }
 
+// Many names give the journal more room, but not at the expense of the reserve.
+func TestFullDisk_WithManyGroups(t *testing.T) {
+	for _, left := range []int64{0, 1 << 20} {
+		t.Run(fmt.Sprint(left, " bytes left"), func(t *testing.T) {
+			disk := &fakeDisk{}
+			b, c := connect(t, tempPath(t), Options{MaxPayload: 1000}, quiet(disk))
+			must(b.Create("t", 1))
+			must(b.Create("idle", 1))
+			must(b.Join("t", "g", "m"))
+			for i := range 500 {
+				must(b.CreateGroup("idle", fmt.Sprint("g", i)))
+			}
+			payload := strings.Repeat("x", 1000)
+			must(b.Publish("t", 0, payload))
+			disk.locked(func() { disk.limit = c.shared.size.Load() + left })
+			var err error
+			for err == nil {
+				_, err = b.Publish("t", 0, payload)
+			}
+			require.ErrorIs(t, err, broker.ErrDiskFull)
+			r := must(b.NextAt("t", "g", "m", nil, 1, time.Now())).Records[0]
+			taken := must(b.NextAt("t", "g", "m", []event.Settlement{r.Settle(event.Reject)}, 0, time.Now()))
+			assert.Equal(t, []int{event.Settled}, taken.Settled)
+		})
+	}
+}
+
 // Records need new room when they enter a window or are due. The workers take all that they can get before they settle.
 func TestFullDisk_WithRecordsThatMove(t *testing.T) {
 	if testing.Short() {

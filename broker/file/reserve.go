@@ -36,12 +36,17 @@ func (l *localState) secondExtent(t *tuning) int64 {
 
 func (c *client) secondExtent() int64 { return c.local.secondExtent(&c.tuning) }
 
+// reservedRoom returns the room for a journal on which the reserve counts. The epoch's room stands for roomForNames.
+func (l *localState) reservedRoom(t *tuning) int64 {
+	return max(t.roomFor(l.epoch.Checkpoint.Size), min(l.epoch.Room, t.maxRoom))
+}
+
 // need returns the space that must be left after a change with this effect. It is enough for the next two
 // checkpoints, and each frees the checkpoint before it, so workers never need more disk. Dead letters leave room for
 // members, records that move leave room for both, and publishers for all these.
 func (l *localState) need(t *tuning, effect remote.Effect) reserve {
 	state := l.epoch.Checkpoint.Size
-	room := max(t.roomFor(state), min(l.epoch.Room, t.maxRoom)) // the second term stands for roomForNames
+	room := l.reservedRoom(t)
 	next := l.machine.Unsaved() + l.leastExtent(t)
 	if effect == remote.Joined {
 		next += l.secondExtent(t)
