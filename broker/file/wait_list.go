@@ -37,7 +37,7 @@ type waitList struct {
 	slot *waitSlot
 	// caller is the watch whose own thread sleeps in the slot. It is nil if the listener sleeps for the slot.
 	caller *watch
-	// announced is the time that updateSlot has last handled, so that it can skip a repetition. Arming resets it to 0.
+	// announced is the time that announcePoll has last handled, so that it can skip a repetition. Arming resets it to 0.
 	announced int64
 	// sharesTimer is true if the owner of another slot polls by that time, so these watches set no timer.
 	sharesTimer bool

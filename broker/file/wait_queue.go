@@ -94,10 +94,12 @@ func (c *client) wakeOthers() {
 
 // wake wakes the connections that must learn of a wake-up time for records. One connection is enough if it has a slot:
 // a slot that polls in time anyway, or the best other slot. Otherwise it wakes all claimants that have slotless
-// watches. A time in the future also wakes a connection now, because it must set its timer.
-func (c *client) wake(t remote.WakeUpTime, now int64) {
-	if t.Due != remote.Never && !c.shared.hasSlotInTime(t, now) && !c.shared.wakeBestSlot(t.WakeUp, c.system, now) {
-		c.wakeSet(&c.shared.slotless, t.Claimants)
+// watches. A time in the future also wakes a connection now, because it must set its timer. awake is as in
+// [sharedPage.wakeSlot].
+func (c *client) wake(t remote.WakeUpTime, now int64, awake *remote.SessionSet) {
+	p := c.shared
+	if t.Due != remote.Never && !p.hasSlotInTime(t, now) && !p.wakeBestSlot(t.WakeUp, c.system, now, awake) {
+		c.wakeSet(&p.slotless, t.Claimants)
 	}
 }
 
@@ -129,6 +131,7 @@ func (c *client) sendWakeUps(hasWritten bool) {
 		c.wakeSet(&c.shared.anyChange, allSessions)
 	}
 	var now int64
+	var awake remote.SessionSet
 	for _, t := range c.wakeUpTimes {
 		switch {
 		case t.WakeUp == remote.ControlChange:
@@ -140,7 +143,7 @@ func (c *client) sendWakeUps(hasWritten bool) {
 			if now == 0 {
 				now = time.Now().UnixMilli()
 			}
-			c.wake(t, now)
+			c.wake(t, now, &awake)
 		}
 	}
 	c.wakeUpTimes = c.wakeUpTimes[:0]

@@ -77,6 +77,21 @@ func (r *waitingRoom) join(topic, group, name string) *waitingWorker {
 	return w
 }
 
+// joinBeside adds a second member to the connection of a worker.
+func (r *waitingRoom) joinBeside(first *waitingWorker, topic, group, name string) *waitingWorker {
+	w := &waitingWorker{name: name, broker: first.broker, client: first.client}
+	w.taken = make(chan []event.ConsumerRecord, 1)
+	must(w.broker.JoinWith(topic, group, name, event.Rules{Order: r.order}))
+	w.consumer = must(must(w.broker.Topic(topic)).Consumer(group, name))
+	return w
+}
+
+// waitBeside begins the wait of a second member.
+func (r *waitingRoom) waitBeside(w *waitingWorker) {
+	r.beginWait(w)
+	r.awaitWatches(w.client, 2)
+}
+
 // wait begins a wait of each worker, one after the other. So the first worker gets the first free slot.
 func (r *waitingRoom) wait(workers ...*waitingWorker) {
 	for _, w := range workers {
@@ -98,19 +113,25 @@ func (r *waitingRoom) beginWait(w *waitingWorker) {
 // awaitSleep returns when the worker waits, and all threads of its connection sleep.
 func (r *waitingRoom) awaitSleep(w *waitingWorker) {
 	r.t.Helper()
-	eventually(r.t, w.name+" sleeps", func() bool {
-		c := w.client
+	r.awaitWatches(w.client, 1)
+}
+
+// awaitWatches is awaitSleep for a connection with this many waits.
+func (r *waitingRoom) awaitWatches(c *client, count int) {
+	r.t.Helper()
+	eventually(r.t, "the connection sleeps", func() bool {
 		c.mu.Lock()
 		defer c.mu.Unlock()
-		all := &c.watchers
-		if len(all.all) != 1 || !all.all[0].isAnnounced || all.all[0].when == 0 {
-			return false
-		}
 		threads := 1
-		if all.all[0].sleepsInSlot() {
-			threads++
+		for _, w := range c.watchers.all {
+			if !w.isAnnounced || w.when == 0 {
+				return false
+			}
+			if w.sleepsInSlot() {
+				threads++
+			}
 		}
-		return len(r.kernel.limitsOf(c)) == threads
+		return len(c.watchers.all) == count && len(r.kernel.limitsOf(c)) == threads
 	})
 }
 
@@ -229,6 +250,41 @@ func TestWaitSlot_AnAbandonedWaitPassesADelayedRecordOn(t *testing.T) {
 		require.Empty(t, receive(t, first.taken, "the wait ends"))
 		assert.Contains(t, r.woken(), second.name)
 	}, event.ByKey)
+}
+
+// Only the first watch of the closing connection knows when the record is due.
+func TestWaitSlot_ACloseHandsItsTimerOn(t *testing.T) {
+	r := newWaitingRoom(t, event.ByKey, false)
+	first, other := r.join("t", "g", "first"), r.join("t", "g", "other")
+	second := r.joinBeside(first, "t", "g", "second")
+	r.wait(first, other)
+	r.waitBeside(second)
+	must(r.sender.Send(t.Context(), "t", "x", event.SendOptions{Delay: time.Hour}))
+	r.awaitWatches(first.client, 2)
+	require.NotContains(t, r.woken(), other.name)
+	first.client.beginClose() // so that the test chooses the order in which the waits end
+	for _, w := range []*waitingWorker{first, second} {
+		w.cancel()
+		require.Empty(t, receive(t, w.taken, "the wait ends"))
+	}
+	assert.Contains(t, r.woken(), other.name)
+}
+
+// The listener that the first group has woken does not sleep when the second group needs it.
+func TestWaitSlot_ARecordForTwoGroupsWakesOneConnection(t *testing.T) {
+	r := newWaitingRoom(t, event.ByKey, false)
+	a, b := r.join("t", "g", "a"), r.join("t", "g", "b")
+	a2, b2 := r.joinBeside(a, "t", "h", "a"), r.joinBeside(b, "t", "h", "b")
+	r.wait(a, b)
+	r.waitBeside(a2)
+	r.waitBeside(b2)
+	a.client.mu.Lock() // holds the listener up
+	must(r.sender.Publish("t", 0, "x"))
+	woken := r.woken()
+	a.client.mu.Unlock()
+	require.Equal(t, []string{"a"}, woken)
+	r.take(a)
+	r.take(a2)
 }
 
 // Two members of a connection share a slot. The second begins to wait just before the thread of the first sleeps.

@@ -211,6 +211,9 @@ func (c *client) endWatch(w *watch, isAbandoned bool) {
 // leaveList follows the end of a watch with this time. hadSlot says that its thread has slept in the list's slot.
 func (c *client) leaveList(l *waitList, due int64, hadSlot, isAbandoned bool) {
 	c.updateSlots()
+	if c.closing.Err() != nil { // no watch is checked any more, so this one may lack the time of the first
+		due = min(due, l.when)
+	}
 	if l.slot != nil {
 		// The slot may know of a record that the local state lacks. This read must follow updateSlots, because until
 		// then other connections can still count on the slot.
@@ -223,7 +226,8 @@ func (c *client) leaveList(l *waitList, due int64, hadSlot, isAbandoned bool) {
 		c.freeSlotsIf(func(other *waitList) bool { return other == l })
 	}
 	if isAbandoned {
-		c.wake(remote.WakeUpTime{WakeUp: l.wakeUp, Due: due, Claimants: allSessions}, time.Now().UnixMilli())
+		t := remote.WakeUpTime{WakeUp: l.wakeUp, Due: due, Claimants: allSessions}
+		c.wake(t, time.Now().UnixMilli(), new(remote.SessionSet))
 	}
 }
 
