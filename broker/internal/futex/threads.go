@@ -17,11 +17,14 @@ import (
 const (
 	crowd           = 3 // threads that wait at once
 	crowdProcessors = 8
+	// maxBlocked is about how many threads block at most. The library's own goroutines also come here, for example one
+	// for each waiting send at a Close. Each would get a new thread, and Go ends a process that has 10,000.
+	maxBlocked = 256
 )
 
 var (
 	expectsThreads bool
-	waiting        atomic.Int32 // threads at latches, before the first crowd
+	waiting        atomic.Int32 // threads in the kernel, or at a latch before the first crowd
 	hasHadCrowd    atomic.Bool
 )
 
@@ -37,6 +40,15 @@ func countWaiting(by int32) {
 	}
 }
 
+func mayBlock() bool { return hasHadCrowd.Load() && waiting.Load() < maxBlocked }
+
+// block returns when the word may have changed from this value.
+func block(word *atomic.Uint32, value uint32) {
+	countWaiting(1)
+	wait(word, value)
+	countWaiting(-1)
+}
+
 // A Gate stands before a mutex of Go, and lets one thread of C pass at a time, so that the others wait in the kernel.
 // The zero value is free.
 type Gate struct{ state atomic.Uint32 }
@@ -48,14 +60,14 @@ const (
 	contended // taken, and other threads may be blocked
 )
 
-// Enter waits until the gate is free, and takes it. Before the first crowd, it only returns false.
+// Enter waits until the gate is free, and takes it. It returns false if the caller goes on without the gate.
 func (g *Gate) Enter() bool {
-	if !hasHadCrowd.Load() {
+	if !mayBlock() {
 		return false
 	}
 	if !g.state.CompareAndSwap(free, taken) {
 		for g.state.Swap(contended) != free {
-			wait(&g.state, contended)
+			block(&g.state, contended)
 		}
 	}
 	return true
@@ -78,7 +90,7 @@ type Latch struct {
 
 // NewLatch returns a latch that is not open. Only with inKernel may the thread wait in the kernel.
 func NewLatch(inKernel bool) Latch {
-	if inKernel && hasHadCrowd.Load() {
+	if inKernel && mayBlock() {
 		return Latch{}
 	}
 	return Latch{opened: make(chan struct{}), counts: inKernel && expectsThreads}
@@ -95,7 +107,7 @@ func (l *Latch) Wait() {
 		return
 	}
 	for l.isOpen.Load() == 0 {
-		wait(&l.isOpen, 0)
+		block(&l.isOpen, 0)
 	}
 	if l.next != nil {
 		l.next.Open()

@@ -59,10 +59,17 @@ func TestGate_LetsOneThreadPassAtATime(t *testing.T) {
 			}
 		})
 	}
-	require.Eventually(t, func() bool { return g.state.Load() == contended }, time.Minute, time.Millisecond)
+	require.Eventually(t, func() bool { return waiting.Load() == 8 }, time.Minute, time.Millisecond)
 	g.Leave()
 	threads.Wait()
 	assert.Equal(t, 8*500, passed)
+}
+
+func TestBlock_TakesABoundedNumberOfThreads(t *testing.T) {
+	expectCrowd(t)
+	defer blockAll(t, maxBlocked)()
+	assert.False(t, new(Gate).Enter())
+	assert.NotNil(t, NewLatch(true).opened)
 }
 
 func TestLatch_MayOpenBeforeTheWait(t *testing.T) {
