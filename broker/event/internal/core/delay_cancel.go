@@ -32,7 +32,7 @@ func (b *Broker) cancel(topic, id string, keepsID bool) (bool, error) {
 // cancel removes a delayed record. The caller must hand the bytes that this frees to the waiting senders.
 func (t *topicState) cancel(record *delayedRecord) {
 	if wasFirst := t.removeDelayed(record); wasFirst {
-		t.groupList.wakeForDelays(record.partition)
+		t.groupIndex.attended().wakeForDelays(record.partition)
 	}
 }
 

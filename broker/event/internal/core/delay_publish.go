@@ -42,7 +42,7 @@ func (t *topicState) delay(partition int, record stored.Record, id stored.IDHash
 func (t *topicState) addDelayed(partition int, record stored.Record, id stored.IDHash, when timing) {
 	d := t.ensureDelays()
 	if when.due < d.partitions[partition].due() {
-		t.groupList.wakeForDelays(partition)
+		t.groupIndex.attended().wakeForDelays(partition)
 	}
 	d.addNew(partition, record, id, when)
 }
@@ -79,7 +79,7 @@ func (t *topicState) publishBlocked() {
 	for blocked := t.delays.blocked; blocked != 0; blocked &= blocked - 1 {
 		if i := bits.TrailingZeros64(blocked); !t.partitions[i].isAtCapacity() && t.delays.mayPublish(i) {
 			t.publishFirst(i)
-			t.groupList.wakeForDelays(i)
+			t.groupIndex.attended().wakeForDelays(i)
 		}
 	}
 }

@@ -34,6 +34,7 @@ type group struct {
 	hadMember   bool // only a broker in memory reads it, so it is not stored
 
 	hadDeadLetters bool  // [groupIndex] lists it
+	wasAttended    bool  // the same
 	index          int32 // in the topic's list of groups
 
 	dropped []stored.Dropped // by partition; nil until beginTrackingDrops

@@ -7,8 +7,9 @@ import "slices"
 type groupIndex struct {
 	partitions     []partitionGroups
 	hadDeadLetters groupList // the groups that may have a dead letter or a redelivery
+	wereAttended   groupList // the groups for which [group.isAttended] may be true
 	byKey          int       // the number of groups ordered by key
-	_              [8]byte   // fills a cache line of the topic
+	_              [48]byte  // fills the cache lines of the topic
 }
 
 // partitionGroups sums up the groups in one partition.
@@ -56,9 +57,33 @@ func (t *topicState) unlistGroup(g *group) {
 	if g.keys != nil {
 		x.byKey--
 	}
+	isGroup := func(other *group) bool { return other == g }
 	if g.hadDeadLetters {
-		x.hadDeadLetters = slices.DeleteFunc(x.hadDeadLetters, func(other *group) bool { return other == g })
+		x.hadDeadLetters = slices.DeleteFunc(x.hadDeadLetters, isGroup)
 	}
+	if g.wasAttended {
+		x.wereAttended = slices.DeleteFunc(x.wereAttended, isGroup)
+	}
+}
+
+// isAttended reports whether the group has a member or a call of WaitIdle. Otherwise a record wakes nothing in it.
+func (g *group) isAttended() bool { return len(g.byName) > 0 || g.idle != nil }
+
+// trackAttended must follow each change that makes the group attended.
+func (x *groupIndex) trackAttended(g *group) {
+	if !g.wasAttended {
+		g.wasAttended = true
+		x.wereAttended = append(x.wereAttended, g)
+	}
+}
+
+// attended returns the attended groups. The list is valid until the next call.
+func (x *groupIndex) attended() groupList {
+	x.wereAttended = slices.DeleteFunc(x.wereAttended, func(g *group) bool {
+		g.wasAttended = g.isAttended()
+		return !g.wasAttended
+	})
+	return x.wereAttended
 }
 
 // trackDeadLetters must precede the first dead letter or redelivery of a group.

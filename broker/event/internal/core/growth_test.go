@@ -11,6 +11,8 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/eventbroker/eventbroker/broker/event/internal/block"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
+	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
 // hide replaces the items by nil while the calls run, so that a call panics if it reads them.
@@ -48,6 +50,33 @@ func TestCalls_ReadNoIdleGroup(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestSends_WakeAndMarkNoGroupWithoutMembers(t *testing.T) {
+	r := newReplica(t, 99, 1)
+	b := &r.Broker
+	r.join(1, "g", "m", base.Rules{Order: base.ByKey})
+	r.call(1, func() {
+		for i := range 9 {
+			block.Must(b.CreateGroup("t", fmt.Sprint("idle", i), base.ByKey))
+		}
+	})
+	r.send(0, "a")
+	backlog := r.BacklogStatus(base.Member{Topic: "t", Group: "idle0"}, base.Blockers{})
+	require.EqualValues(t, base.Never, backlog.Due)
+	r.TakeChanges()
+	hide(t, b.topics.lookUp("t").groupList[1:], func() {
+		r.Begin(Call{Session: 1, Time: time.UnixMilli(1), Level: codec.Latest, Topic: "t"})
+		r.Confine(ReachesTopic, "t", "", "")
+		block.Must(r.Send("t", "", base.SendOptions{}, false))
+		block.Must(r.Send("t", "", base.SendOptions{Delay: time.Hour}, false))
+		assert.Len(t, r.AppendWakeUpTimes(nil), 1)
+		r.End()
+	})
+	changes := r.TakeChanges()
+	require.False(t, changes.All)
+	isMarked := func(s remote.Subject) bool { return slices.Contains(changes.Subjects, s) }
+	assert.True(t, slices.ContainsFunc(backlog.Subjects[:], isMarked), "a wait for an idle group learns of the delay")
 }
 
 func TestSummaries_ReadOnlyTheFirstFailingRecord(t *testing.T) {

@@ -151,6 +151,9 @@ func (t *topicState) verifyGroupIndex() error {
 	}
 	inWindows := make([]int, len(t.partitions))
 	for i, g := range t.groupList {
+		if g.isAttended() && !g.wasAttended {
+			return fmt.Errorf("a new record would not wake group %s", g.name)
+		}
 		isBelow := func(f floor, offset int64) bool {
 			return f.nodes != nil && offset < f.nodes[len(f.nodes)/2+i].offset
 		}

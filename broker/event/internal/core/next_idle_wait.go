@@ -98,6 +98,7 @@ func (t *topicState) watchIdle(g *group) *idleWait {
 	if g.idle == nil {
 		g.ensureDeliveries()
 		g.idle = &idleWait{over: make(chan struct{})}
+		t.groupIndex.trackAttended(g)
 	}
 	wait := g.idle
 	if t.isIdle(g) {

@@ -30,14 +30,15 @@ func (g *group) window(partition int) *window {
 
 var noWindow window
 
-// join returns the member of that name, which it adds with these rules if necessary (EB-09).
-func (g *group) join(name string, rules *base.Rules) *member {
+// ensureMember returns the group's member of that name, which it adds with these rules if necessary (EB-09).
+func (t *topicState) ensureMember(g *group, name string, rules *base.Rules) *member {
 	if m := g.byName[name]; m != nil {
 		return m
 	}
 	m := &member{name: strings.Clone(name), group: g, rules: rules}
 	g.byName[m.name] = m
 	g.hadMember = true
+	t.groupIndex.trackAttended(g)
 	if g.keys == nil {
 		g.addOwner(m)
 	}

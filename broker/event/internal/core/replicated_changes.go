@@ -6,17 +6,18 @@ import "github.com/eventbroker/eventbroker/broker/internal/remote"
 // unless [Replicated.Confine] says that it is about one topic, group or member. What such a call does beyond that, it
 // marks where it happens: a record that gets its offset, and the end of a sender's wait.
 //
-// For example, an ack in the group g marks only g. If it makes room for a waiting send, that also marks the sender and
-// all groups of the sender's topic.
+// For example, an ack in the group g marks only g. If it makes room for a waiting send, that also marks the sender, its
+// topic, and the groups of that topic that have members.
 //
 // The marks change no result, so they are not stored.
 
-// These types make several subjects of one group or member. A *member and a *Sender are subjects, too.
+// These types make several subjects of one topic, group or member. A *member and a *Sender are subjects, too.
 type (
-	groupRecords  group  // the records of a group
-	groupTakers   group  // the same, for the calls that take any record of a group ordered by key
-	groupMembers  group  // the changes that concern all members, such as a rebalance
-	memberRecords member // the records of a member in a group ordered by partition
+	topicRecords  topicState // the records of all groups; without members, a group is not marked for a new record
+	groupRecords  group      // the records of a group
+	groupTakers   group      // the same, for the calls that take any record of a group ordered by key
+	groupMembers  group      // the changes that concern all members, such as a rebalance
+	memberRecords member     // the records of a member in a group ordered by partition
 )
 
 // nextExpiry is the subject of [Replicated.ExpiryStatus].
@@ -173,7 +174,8 @@ func (m *marks) markTopic(t *topicState) {
 		return
 	}
 	m.topic = t
-	for _, g := range t.groupList {
+	m.mark((*topicRecords)(t))
+	for _, g := range t.groupIndex.attended() {
 		m.markGroup(g)
 	}
 }

@@ -43,7 +43,7 @@ func (r *Replicated) SetPresence(c Call, presence remote.Presence) {
 			if makesReturns {
 				r.returnAll(t, slices.Collect(g.takenBy(r.call.Session)), lost.ranAlone)
 			}
-			r.setPresenceIn(g, presence)
+			r.setPresenceIn(t, g, presence)
 		}
 	}
 	if isLost {
@@ -60,7 +60,7 @@ func (r *Replicated) SetPresence(c Call, presence remote.Presence) {
 }
 
 // setPresenceIn gives back the session's remaining deliveries, and makes its members join or leave the group.
-func (r *Replicated) setPresenceIn(g *group, presence remote.Presence) {
+func (r *Replicated) setPresenceIn(t *topicState, g *group, presence remote.Presence) {
 	g.giveBack(func(session remote.Session, _ int64) bool { return session == r.call.Session })
 	for _, name := range slices.Sorted(maps.Keys(g.claims.Members)) {
 		claim := g.claims.Members[name]
@@ -68,7 +68,7 @@ func (r *Replicated) setPresenceIn(g *group, presence remote.Presence) {
 			continue
 		}
 		if presence == remote.Present {
-			g.join(name, claim.Rules)
+			t.ensureMember(g, name, claim.Rules)
 		} else if m := g.byName[name]; m != nil {
 			g.leave(m)
 		}

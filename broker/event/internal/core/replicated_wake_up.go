@@ -18,8 +18,8 @@ func (t *topicState) wakeUpFor(m *member) remote.WakeUp {
 	return cachedWakeUp(&m.wakeUp, t.name, m.group.name, m.name)
 }
 
-// cachedWakeUp returns the wake-up of these names. It must stay the same, because processes of several versions share a
-// file.
+// cachedWakeUp returns the wake-up of these names. It must stay the same within a level, because processes of several
+// versions may share a file.
 func cachedWakeUp(cache *remote.WakeUp, topic, group, member string) remote.WakeUp {
 	if *cache == 0 {
 		hash := fnv.New64a()
@@ -36,9 +36,9 @@ func (r *Replicated) AppendWakeUpTimes(dst []remote.WakeUpTime) []remote.WakeUpT
 	if t == nil {
 		return dst
 	}
-	groups := t.groupList
-	if s := &r.scope; s.reach == ReachesGroup && s.group != nil {
-		groups = groupList{s.group}
+	groups := groupList{r.scope.group}
+	if r.scope.reach != ReachesGroup || r.scope.group == nil {
+		groups = t.groupIndex.attended()
 	}
 	for _, g := range groups {
 		if g.keys != nil && len(g.byName) > 0 {

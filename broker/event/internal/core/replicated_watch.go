@@ -32,7 +32,7 @@ func (r *Replicated) BacklogStatus(m base.Member, unless base.Blockers) remote.S
 	if g == nil || t.isIdle(g) || t.hasOnlyQuarantined(g) || t.hasBlocker(g, unless) {
 		return remote.Status{}
 	}
-	return remote.Status{Due: base.Never, Subjects: [...]remote.Subject{(*groupRecords)(g), nil, nil}}
+	return remote.Status{Due: base.Never, Subjects: [...]remote.Subject{(*groupRecords)(g), (*topicRecords)(t), nil}}
 }
 
 // OwnershipStatus is for a client that waits for a change of the group after the call with this number.

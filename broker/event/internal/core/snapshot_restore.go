@@ -217,7 +217,7 @@ func (t *topicState) restoreGroup(name string, saved stored.Group) *group {
 	}
 	for member, next := range saved.Members { // before the deliveries, which a rebalance would end
 		claim, isClaimed := g.claims.Members[member] // a broker in memory has no claims
-		m := g.join(member, claim.Rules)
+		m := t.ensureMember(g, member, claim.Rules)
 		m.next = int32(next)
 		m.MemberState = claim.State
 		if isClaimed {
