@@ -86,7 +86,8 @@ func (l *delayList) add(d *delayedRecord) {
 		*l = delayList{chunks: [][]*delayedRecord{{d}}, count: 1}
 		return
 	}
-	chunk, i := l.search(d.Time)
+	// Behind the records with the same time, so that a restore keeps their order.
+	chunk, i := l.search(stored.DueTime{Due: d.Time.Due, Number: d.Time.Number + 1})
 	l.count++
 	if i == maxDelayChunk { // behind the last chunk, which stays full
 		l.chunks = append(l.chunks, append(make([]*delayedRecord, 0, maxDelayChunk), d))

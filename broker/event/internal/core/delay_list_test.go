@@ -24,7 +24,7 @@ func TestDelayList_AgreesWithASortedSlice(t *testing.T) {
 	for step := range 32 * maxDelayChunk {
 		if isGrowing := step < 12*maxDelayChunk; len(want) == 0 || isGrowing == (random.IntN(8) > 0) {
 			d := delayedAt(random.Int64N(500), random.Int64N(4)) // some times are equal
-			i, _ := slices.BinarySearchFunc(want, d, byDueTime)
+			i, _ := slices.BinarySearchFunc(want, delayedAt(d.Time.Due, d.Time.Number+1), byDueTime)
 			want = slices.Insert(want, i, d)
 			list.add(d)
 		} else {
