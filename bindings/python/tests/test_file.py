@@ -341,7 +341,7 @@ def test_exit_without_close(broker: EventBroker, path: Path, is_locked: bool) ->
 def test_close_ends_a_crowd_of_senders_and_keeps_what_they_have_sent(path: Path) -> None:
     sent: dict[int, str] = {}
 
-    def repeat(name: int) -> None:
+    def repeat(broker: EventBroker, name: int) -> None:
         with suppress(ClosedError):
             for i in itertools.count():
                 payload = f"{name} {i}"
@@ -350,7 +350,7 @@ def test_close_ends_a_crowd_of_senders_and_keeps_what_they_have_sent(path: Path)
     with EventBroker.at(path, capacity=1_000_000) as broker:
         broker.create("t", 1)
         broker.join("t", "g", "m")
-        senders = [threading.Thread(target=repeat, args=[name]) for name in range(64)]
+        senders = [threading.Thread(target=repeat, args=[broker, name]) for name in range(64)]
         for sender in senders:
             sender.start()
         eventually(lambda: len(sent) >= 500)
