@@ -93,7 +93,8 @@ func TestIdle_ACallChecksNoOtherWatch(t *testing.T) {
 			must(f.broker.Send(t.Context(), name, "x", event.SendOptions{Delay: time.Hour}))
 		}},
 		"waiting sends": {1, func(f *idleFile, _ string) {
-			for must(f.broker.Publish("u", 0, "x")) >= 0 {
+			for hasRoom := true; hasRoom; {
+				hasRoom = must(f.broker.Publish("u", 0, "x")) >= 0
 			}
 			go func() { _, _ = f.broker.Send(t.Context(), "u", "x", event.SendOptions{Timeout: event.Forever}) }()
 		}},

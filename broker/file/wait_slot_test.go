@@ -370,7 +370,7 @@ func TestSlotless_ARecordWakesOnlyTheConnectionsOfItsGroup(t *testing.T) {
 
 // A wake-up time names only the connection that has joined the member.
 func TestSlotless_ARecordWakesAConnectionThatUsesTheMemberOfAnother(t *testing.T) {
-	inWaitingRooms(t, func(t *testing.T, r *waitingRoom) {
+	inWaitingRooms(t, func(_ *testing.T, r *waitingRoom) {
 		r.takeAllSlots()
 		r.join("t", "g", "m")
 		w := r.join("u", "g", "guest")
