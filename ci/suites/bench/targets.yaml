@@ -326,7 +326,7 @@ tables:
   # The CPU time for one delivery; see experiment/fanout.go. The targets of Python's pool and of 1 × 1 are only aims.
   - name: pubsub
     page: broker/docs/performance.md
-    group: pubsub
+    group: specified
     rows:
       - {what: "Go, drain, 10 × 100", ours: fanout go drain 10 100 -> cpu, peer: fanout go plain 10 100 -> cpu, against: a plain broker, at_most: 1.3}
       - {what: "Go, lanes, 10 × 100", ours: fanout go lanes 10 100 -> cpu, peer: fanout go watermill 10 100 -> cpu, against: Watermill}

@@ -34,8 +34,11 @@ const diskGroup = "disk"
 // serversGroup has the tables of the pages that compare a cluster with JetStream.
 const serversGroup = "servers"
 
+// specifiedGroup has the tables of the specified calls, range assignment and pub-sub.
+const specifiedGroup = "specified"
+
 // separateGroups can be written alone, so each names its own run.
-var separateGroups = []string{diskGroup, serversGroup, sizeGroup}
+var separateGroups = []string{diskGroup, serversGroup, specifiedGroup, sizeGroup}
 
 // againstTable compares this checkout with the commit of --against, and runs only with that flag.
 const againstTable = "against"
@@ -76,7 +79,7 @@ func (o options) check() error {
 	case o.only == againstTable && o.against == "":
 		return errors.New("--only against: needs --against COMMIT")
 	case o.write && (!hasWholePages || o.match != "" || o.against != "" || o.smoke):
-		return errors.New("--write: needs a whole run, or --only with pages, disk, servers or size, without --match, --against and --smoke")
+		return errors.New("--write: needs a whole run, or --only with pages, disk, servers, specified or size, without --match, --against and --smoke")
 	case o.write && o.noJava && o.only != sizeGroup:
 		return errors.New("--write: the rows of Java need JDK 25 or later")
 	}

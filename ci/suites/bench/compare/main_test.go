@@ -60,16 +60,18 @@ func TestPagesHaveAPlaceForTheirTables(t *testing.T) {
 }
 
 func TestSeparateGroupsAreWrittenAlone(t *testing.T) {
-	for _, only := range []string{"", allPages, diskGroup, serversGroup, sizeGroup} {
+	for _, only := range []string{"", allPages, diskGroup, serversGroup, specifiedGroup, sizeGroup} {
 		t.Run(only, func(t *testing.T) {
 			copyPages(t, 1)
 			require.NoError(t, options{rounds: 1, saved: true, write: true, only: only}.run())
 			page, err := os.ReadFile(figuresFile)
 			require.NoError(t, err)
 			const run = "Measured with `ci/bench --made-up`"
-			assert.Equal(t, only == "" || only == allPages, strings.Contains(string(page), marker("run")+run))
-			assert.Equal(t, only != sizeGroup && only != serversGroup, strings.Contains(string(page), marker("run of disk")+run))
-			assert.Equal(t, only != sizeGroup && only != diskGroup, strings.Contains(string(page), marker("run of servers")+run))
+			isWhole := only == "" || only == allPages
+			assert.Equal(t, isWhole, strings.Contains(string(page), marker("run")+run))
+			for _, group := range []string{diskGroup, serversGroup, specifiedGroup} {
+				assert.Equal(t, isWhole || only == group, strings.Contains(string(page), marker("run of "+group)+run), group)
+			}
 			assert.Equal(t, only == sizeGroup, strings.Contains(string(page), marker("run of size")+run))
 			assert.Equal(t, only == sizeGroup, strings.Contains(string(page), "| sending 5 GB | 810,000/s |"))
 		})
@@ -85,7 +87,7 @@ func TestOnlyOneTableUsesAnotherCommit(t *testing.T) {
 
 // Otherwise a table would keep its old figures below the date of a new run.
 func TestEveryMarkerHasATable(t *testing.T) {
-	written := map[string][]string{figuresFile: {marker("run"), marker("run of disk"), marker("run of servers"), marker("run of size")}} // page => markers
+	written := map[string][]string{figuresFile: {marker("run"), marker("run of disk"), marker("run of servers"), marker("run of specified"), marker("run of size")}} // page => markers
 	for _, table := range copyPages(t, 1).Tables {
 		written[table.Page] = append(written[table.Page], marker(table.Name))
 	}
