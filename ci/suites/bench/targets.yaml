@@ -121,8 +121,10 @@ tables:
       - {what: "64 tasks", ours: durable 2ms file tasks 64 -> time, peer: durable 2ms redis tasks 64 -> time, against: Redis, unit: /s, at_least: 1.3}
       - {what: "8 processes", ours: durable 2ms file processes 8 -> time, peer: durable 2ms sqlite processes 8 -> time, against: SQLite, unit: /s, at_least: 6}
       - {what: "8 processes", ours: durable 2ms file processes 8 -> time, peer: durable 2ms redis processes 8 -> time, against: Redis, unit: /s, at_least: 1.4}
-      - {what: "64 processes", ours: durable 2ms file processes 64 -> time, peer: durable 2ms sqlite processes 64 -> time, against: SQLite, unit: /s, at_least: 10}
-      - {what: "64 processes", ours: durable 2ms file processes 64 -> time, peer: durable 2ms redis processes 64 -> time, against: Redis, unit: /s, at_least: 0.35}
+      - {what: "64 processes", ours: durable 2ms file processes 64 -> time, peer: durable 2ms sqlite processes 64 -> time, against: SQLite, unit: /s, at_least: 10,
+         reason: "Each process replays the sends of the other 63."}
+      - {what: "64 processes", ours: durable 2ms file processes 64 -> time, peer: durable 2ms redis processes 64 -> time, against: Redis, unit: /s, at_least: 0.35,
+         reason: "Each process replays the sends of the other 63."}
       - {what: "8 senders to 3 workers", ours: durable 2ms file workers 8 -> time, peer: durable 2ms sqlite workers 8 -> time, against: SQLite, unit: /s, at_least: 11}
       - {what: "8 senders to 3 workers", ours: durable 2ms file workers 8 -> time, peer: durable 2ms redis workers 8 -> time, against: Redis, unit: /s, at_least: 3.7}
       - {what: "pub-sub, 1 publisher", ours: durable 2ms file subscribers 1 -> time, peer: durable 2ms sqlite subscribers 1 -> time, against: SQLite, unit: /s, at_least: 3.5}
@@ -337,7 +339,8 @@ tables:
       - {what: "Python, lanes, 10 × 100", ours: fanout python lanes 10 100 -> cpu, peer: fanout python plain 10 100 -> cpu, against: queue.Queue, at_most: 0.6}
       - {what: "Python, ctypes, lanes, 10 × 100", ours: fanout ctypes lanes 10 100 -> cpu, peer: fanout python plain 10 100 -> cpu, against: queue.Queue, at_most: 1.7}
       - {what: "Python, pool, 10 × 100", ours: fanout python pool 10 100 -> cpu, peer: fanout python plain 10 100 -> cpu, against: queue.Queue, at_most: 1.5}
-      - {what: "Python, drain, 1 × 1", ours: fanout python drain 1 1 -> cpu, peer: fanout python pyee 1 1 -> cpu, against: pyee, at_most: 1.5}
+      - {what: "Python, drain, 1 × 1", ours: fanout python drain 1 1 -> cpu, peer: fanout python pyee 1 1 -> cpu, against: pyee, at_most: 1.5,
+         reason: "The work in Go alone takes as long as pyee, and five calls into Go half as long."}
       - {what: "Python, drain, 1 × 1, beside 3,000 idle topics", ours: fanout python drain+3000 1 1 -> cpu, peer: fanout python drain+300 1 1 -> cpu, against: beside 300, at_most: 2}
       - {what: "Python, lanes, 1,000 × 1", ours: fanout python lanes 1000 1 -> cpu, peer: fanout python plain 1000 1 -> cpu, against: queue.Queue, at_most: 1}
       - {what: "Python, ctypes, lanes, 1,000 × 1", ours: fanout ctypes lanes 1000 1 -> cpu, peer: fanout python plain 1000 1 -> cpu, against: queue.Queue, at_most: 1}
