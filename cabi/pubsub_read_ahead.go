@@ -57,7 +57,8 @@ func (r *readAhead) End() int {
 
 func (r *readAhead) claimSlot() bool {
 	if r.slot == nil {
-		if s := &C.shim_read_aheads[r.token%C.SHIM_AHEAD_SLOTS]; word(&s.token).CompareAndSwap(0, int64(r.token)) {
+		slots := &C.shim_read_aheads
+		if s := &slots[r.token%C.SHIM_AHEAD_SLOTS]; word(&s.token).CompareAndSwap(0, int64(r.token)) {
 			r.slot = s
 		}
 	}

@@ -50,7 +50,8 @@ func TestWatch_AnEntryChecksNoIdleWatch(t *testing.T) {
 		},
 		"waiting sends": func(t *testing.T, b *event.Broker, _ string) {
 			must(b.Create("u", 1))
-			for must(b.Publish("u", 0, "x")) >= 0 {
+			for hasRoom := true; hasRoom; {
+				hasRoom = must(b.Publish("u", 0, "x")) >= 0
 			}
 			go func() { _, _ = b.Send(t.Context(), "u", "x", event.SendOptions{Timeout: event.Forever}) }()
 		},

@@ -51,8 +51,8 @@ func WithoutWaiting(ctx context.Context) context.Context { return remote.Without
 // result from its caller until [AwaitSends] has returned nil.
 func WithSyncLater(ctx context.Context) context.Context { return remote.WithSyncLater(ctx) }
 
-// ExpectThreads says that most callers are threads of C, of which a crowd then waits for the disk in the kernel. Call it
-// before the first broker is opened.
+// ExpectThreads says that most callers are threads of C, of which a crowd then waits for the disk in the kernel.
+// Call it before the first broker is opened.
 func ExpectThreads() { futex.ExpectThreads() }
 
 // AwaitSends returns when the disk has the earlier sends with a context from [WithSyncLater], also if the broker is
