@@ -337,7 +337,9 @@ TEST(Service, EndsIfAHandlerThatItWaitsForDestroysIt) {
 
 TEST(Service, WaitIdleThrowsTheExceptionOfTheHandler) {
     EventBroker broker = with_records(1);
-    Service service = broker.serve("t", "g", [](const HeldRecord &) { throw std::domain_error("no route"); }, quiet());
+    // It outlives the workers, because ThreadSanitizer cannot see libstdc++ count the references to an exception.
+    const std::exception_ptr error = std::make_exception_ptr(std::domain_error("no route"));
+    Service service = broker.serve("t", "g", [&](const HeldRecord &) { std::rethrow_exception(error); }, quiet());
     EXPECT_EQ(thrown<std::domain_error>([&] { service.wait_idle(hang_limit); }), "no route");
 }
 
