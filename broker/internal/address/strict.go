@@ -85,7 +85,7 @@ func describeTypo(path string) string {
 	if exists(path) {
 		return ""
 	}
-	if meaning := misread(path, typos); meaning != "" {
+	if meaning := misread(path, typos); meaning != "" && !hasDrive(path) { // C:\me@home is no login
 		return quote(path) + " looks like " + meaning + "\n" + useDotSlash
 	}
 	missing := path
