@@ -58,7 +58,7 @@ func answersOf(t *testing.T, level codec.Level, file []byte) string {
 
 		var warnings bytes.Buffer
 		var c *client
-		restored(t, s.path)
+		closeAndRestore(t, s)
 		reopen := func() {
 			r.Broker, c = connect(t, s.path, Options{NoCreate: true, Logger: logTo(&warnings)}, small(&fakeDisk{}))
 		}

@@ -125,7 +125,7 @@ func answersOfStrained(t *testing.T, level codec.Level, file []byte) string {
 	synctest.Test(t, func(t *testing.T) {
 		time.Sleep(time.Minute)
 		s, _ := storeWith(t, file)
-		restored(t, s.path)
+		closeAndRestore(t, s)
 		tuned := small(&fakeDisk{})
 		tuned.maxRoom = 64 << 10 // otherwise most calls would write a checkpoint
 		tuned.room = tuned.maxRoom
