@@ -97,11 +97,20 @@ def test_unsubscribe_lets_a_call_of_another_thread_begin(
     monkeypatch.setattr(
         "eventbroker._pubsub.handlers.sleep", lambda _: pausing.append(threading.current_thread())
     )
-    broker.subscribe("t", "itself", lambda _: broker.unsubscribe("t", "itself"))
     broker.subscribe("t", "idle", Collector())
     broker.publish("t", "x")
     broker.wait_idle(HANG)
     broker.unsubscribe("t", "idle")
+    has_left = threading.Event()  # wait_idle may return while this handler still runs
+
+    def leave(_: object) -> bool:
+        broker.unsubscribe("t", "itself")
+        has_left.set()
+        return True
+
+    broker.subscribe("t", "itself", leave)
+    broker.publish("t", "x")
+    assert has_left.wait(HANG)
     assert not pausing
     broker.subscribe("t", "a", slow)
     broker.publish("t", "x")
