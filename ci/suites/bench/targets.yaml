@@ -169,7 +169,6 @@ tables:
       - {what: 8 threads, ours: " threads 8"}
       - {what: 64 tasks, ours: " tasks 64"}
       - {what: 8 senders to 3 workers, ours: " workers 8"}
-      - {what: "1 thread, without sync", ours: "+nosync threads 1"}
 
   - name: file
     page: broker/docs/performance.md
