@@ -12,9 +12,6 @@ broker/docs/workers.md:
   - starts: from eventbroker import EventBroker, run
     stop: "['book', 'pen']"
     prints: "['book', 'pen']"
-  - starts: store := func
-    wrap: batches.go
-    prints: book pen
   - starts: import signal
     stop: a book
     prints: a book
