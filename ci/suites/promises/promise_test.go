@@ -41,7 +41,7 @@ var (
 	historyKeepsUnsettled = quote("the history keeps unsettled records", "history.md",
 		"It never drops a record that a group has yet to read")
 	historyLasts = quote("the history lasts", "history.md",
-		"**The time** begins when the last group settles the record. So a backlog does not shorten it.")
+		"The time begins when the last group settles the record. So a backlog does not shorten it.")
 	historyExpires = quote("the history expires", "history.md",
 		"When that time is over, the record is deleted.")
 	historyIsSettled = quote("the history is settled", "reference.md",
