@@ -3,8 +3,6 @@
 broker/docs/install.md:
   - starts: local_repository(
     source: conformance/bazel/testdata/WORKSPACE
-  - starts: eventbroker's library could not be built
-    source: bindings/python/build_library.py
   - starts: 'cabi/build.sh: go is missing'
     fails: |
       without go
@@ -106,9 +104,9 @@ broker/docs/install.md:
       library 'int missing(void); int x(void) { return missing(); }'
       export EVENTBROKER_LIBRARY=libeventbroker.so.2
       py 'import importlib.machinery as m; m.EXTENSION_SUFFIXES.insert(0, ".cpython-312-x86_64-linux-musl.so"); import eventbroker'
-  - starts: 'Error loading shared library ld-linux-x86-64.so.2: No such file or direc'
+  - starts: Error loading shared library ld-linux
     skip: needs the loader of musl; these are the messages of version 1.2.3
-  - starts: ==…==ASan runtime does not come first in initial library list; you shoul
+  - starts: ==…==ASan runtime does not come first in initial library list
     fails: |
       library 'int x;' -fsanitize=address
       EVENTBROKER_LIBRARY=libeventbroker.so.2 py 'import eventbroker'
