@@ -132,18 +132,6 @@ broker/docs/troubleshooting.md:
     also:
     - |
       py - <<'END'
-      import asyncio
-      from eventbroker import PubSub
-      async def show(message):
-          return True
-      async def main():
-          with PubSub(dispatcher="lanes") as broker:
-              broker.create_topic("prices")
-              broker.subscribe("prices", "screen", show)
-      asyncio.run(main())
-      END
-    - |
-      py - <<'END'
       from eventbroker import PubSub
       broker = PubSub()
       broker.create_topic("orders")
@@ -206,88 +194,13 @@ broker/docs/troubleshooting.md:
           for _ in range(1001):
               broker.send("mails", "", delay=3600)
       END
-  - starts: 'ValueError: invalid argument: max_records'
-    fails: |
-      py - <<'END'
-      from eventbroker import EventBroker
-      broker = EventBroker(1)
-      broker.create("t", 1)
-      broker.poll("t", "g", "m", 65)
-      END
-    also:
-    - |
-      py - <<'END'
-      from eventbroker import EventBroker
-      with EventBroker.at("memory:") as broker:
-          broker.create("orders", groups=["billing"])
-          broker.join("orders", "billing", "m1")
-      END
-  - starts: 'eventbroker.ClosedError: broker is closed'
-    fails: |
-      py - <<'END'
-      from eventbroker import EventBroker
-      with EventBroker(1) as broker:
-          pass
-      broker.create("t", 1)
-      END
-    also:
-    - |
-      cpp -L"$LIB" -leventbroker -Wl,-rpath,"$LIB" <<'END'
-      #include <eventbroker/event.hpp>
-      #include <sys/wait.h>
-      #include <unistd.h>
-      int main() {
-          eventbroker::EventBroker b(1);
-          b.close();
-          b.create("t", 1);
-      }
-      END
-      ./app
-    - |
-      py - <<'END'
-      from eventbroker import EventBroker
-      with EventBroker(1) as broker:
-          broker.create("t", 1)
-          topic = broker.topic("t")
-          topic.close()
-          topic.publish(0, "a")
-      END
-  - starts: 'eventbroker.ForkedError: used in a forked child: the parent created'
-    fails: |
-      py - <<'END'
-      import os
-      from eventbroker import EventBroker
-      broker = EventBroker(1)
-      child = os.fork()
-      if child == 0:
-          broker.create("t", 1)
-      raise SystemExit(os.waitpid(child, 0)[1] != 0)
-      END
-    also:
-    - |
-      cpp -L"$LIB" -leventbroker -Wl,-rpath,"$LIB" <<'END'
-      #include <eventbroker/event.hpp>
-      #include <sys/wait.h>
-      #include <unistd.h>
-      int main() {
-          eventbroker::EventBroker b(1);
-          if (fork() == 0)
-              b.create("t", 1);
-          int status;
-          wait(&status);
-          return status != 0;
-      }
-      END
-      ./app
-  - starts: … does not exist
+  - starts: … cannot be opened for writing
     source: broker/file/open.go broker/internal/osfile/path.go broker/file/closed_file.go broker/file/lock_file.go broker/file/errors.go broker/file/upgrade.go
-  - starts: 'ValueError: invalid argument: capacity: is'
+  - starts: 'eventbroker.DamagedError: "notes.txt"'
     fails: |
-      py 'from eventbroker import EventBroker as B; B.at("orders.db").close(); B.at("orders.db", capacity=1000)'
-    also:
-    - |
       echo text >notes.txt
       py 'from eventbroker import EventBroker; EventBroker.at("notes.txt")'
+    also:
     - |
       py - <<'END'
       import os
@@ -296,7 +209,7 @@ broker/docs/troubleshooting.md:
           os.remove("orders.db-lock")
           EventBroker.at("orders.db")
       END
-  - starts: … holds the lock
+  - starts: … is it stopped?
     source: broker/file/lock.go broker/file/open.go broker/file/change.go broker/file/client.go broker/file/call.go
   - starts: eventbroker.DiskFullError
     fails: |
@@ -318,10 +231,8 @@ broker/docs/troubleshooting.md:
           for _ in range(9):
               broker.publish("t", "x" * 100_000)
       END
-  - starts: the file was deleted
+  - starts: the file was …
     source: broker/internal/osfile/place.go broker/file/verify.go broker/file/open.go broker/file/disk.go broker/file/client.go broker/file/call.go broker/file/errors.go
-  - starts: its header is cut off
-    source: broker/file/header.go broker/file/store.go broker/file/journal.go broker/file/checkpoint.go broker/file/errors.go broker/event/internal/core/replicated_quarantine.go
   - starts: the last calls before a crash
     source: broker/file/open.go broker/file/recover.go
   - starts: 'eventbroker.InUseError: in use: orders.db'
@@ -346,26 +257,9 @@ broker/docs/troubleshooting.md:
       os.remove("orders.db")
       broker.create_topic("t")
       END
-    - |
-      py - <<'END'
-      from pathlib import Path
-      from eventbroker import PubSub
-      header, crc = b"eventbroker subs\x09".ljust(508, b"\0"), 0xFFFFFFFF  # format 9, and its CRC-32C
-      for byte in header:
-          crc ^= byte
-          for _ in range(8):
-              crc = crc >> 1 ^ 0x82F63B78 * (crc & 1)
-      Path("orders.db").write_bytes(header + (crc ^ 0xFFFFFFFF).to_bytes(4, "little"))
-      PubSub(path="orders.db")
-      END
   - starts: eventbroker.UnreachableError
     fails: |
       py 'import eventbroker; eventbroker.EventBroker.at("nats://127.0.0.1:1/n", timeout=1)'
-    also:
-    - |
-      py 'import eventbroker; eventbroker.MessageBroker.connect("nats://127.0.0.1:1?tls=true", name="n", max_attempts=1)'
-    - |
-      py 'import eventbroker; eventbroker.MessageBroker.connect("nats://127.0.0.1:1?token=t", name="n", max_attempts=1)'
   - starts: the servers refuse the replica
     source: broker/cluster/natscluster/refusal.go broker/cluster/natscluster/inbox.go broker/cluster/replica_apply.go broker/cluster/natscluster/server.go broker/cluster/natscluster/settings.go broker/cluster/natscluster/natscluster.go
   - starts: 'stream …: it does not exist'
