@@ -105,7 +105,6 @@ tables:
   # In Python, with the default options; see experiment/durable.go. A run fails if a lone send of any side does not wait
   # for a sync. The targets are for syncs of 2 ms, because the ratios fall as a disk gets faster.
   - name: slow-disk
-    page: broker/docs/performance.md
     group: disk
     rounds: 3
     rows:
@@ -130,40 +129,61 @@ tables:
       - {what: "pub-sub, 1 publisher", ours: durable 2ms file subscribers 1 -> time, peer: durable 2ms sqlite subscribers 1 -> time, against: SQLite, unit: /s, at_least: 3.5}
       - {what: "pub-sub, 8 publishers", ours: durable 2ms file subscribers 8 -> time, peer: durable 2ms sqlite subscribers 8 -> time, against: SQLite, unit: /s, at_least: 20}
 
+  - name: slow-disk-rates
+    page: broker/docs/performance.md
+    group: disk
+    rounds: 3
+    columns:
+      - {title: EventBroker, side: "durable 2ms file{} -> time", unit: /s}
+      - {title: SQLite, side: "durable 2ms sqlite{} -> time", unit: /s}
+      - {title: Redis, side: "durable 2ms redis{} -> time", unit: /s}
+    rows:
+      - {what: 1 thread, ours: " threads 1"}
+      - {what: 8 threads, ours: " threads 8"}
+      - {what: 64 threads, ours: " threads 64"}
+      - {what: 8 tasks, ours: " tasks 8"}
+      - {what: 64 tasks, ours: " tasks 64"}
+      - {what: 8 processes, ours: " processes 8"}
+      - {what: 64 processes, ours: " processes 64"}
+      - {what: 8 senders to 3 workers, ours: " workers 8"}
+
   - name: own-disk
     page: broker/docs/performance.md
     group: disk
     rounds: 3
+    columns: &own-disk
+      - {title: EventBroker, side: "durable own file{} -> time", unit: /s}
+      - {title: SQLite, side: "durable own sqlite{} -> time", unit: /s}
+      - {title: Redis, side: "durable own redis{} -> time", unit: /s}
     rows:
-      - {what: "1 thread", ours: durable own file threads 1 -> time, peer: durable own sqlite threads 1 -> time, against: SQLite, unit: /s}
-      - {what: "1 thread", ours: durable own file threads 1 -> time, peer: durable own redis threads 1 -> time, against: Redis, unit: /s}
-      - {what: "8 threads", ours: durable own file threads 8 -> time, peer: durable own sqlite threads 8 -> time, against: SQLite, unit: /s}
-      - {what: "8 threads", ours: durable own file threads 8 -> time, peer: durable own redis threads 8 -> time, against: Redis, unit: /s}
-      - {what: "64 threads", ours: durable own file threads 64 -> time, peer: durable own sqlite threads 64 -> time, against: SQLite, unit: /s}
-      - {what: "64 threads", ours: durable own file threads 64 -> time, peer: durable own redis threads 64 -> time, against: Redis, unit: /s}
-      - {what: "8 tasks", ours: durable own file tasks 8 -> time, peer: durable own sqlite tasks 8 -> time, against: SQLite, unit: /s}
-      - {what: "8 tasks", ours: durable own file tasks 8 -> time, peer: durable own redis tasks 8 -> time, against: Redis, unit: /s}
-      - {what: "64 tasks", ours: durable own file tasks 64 -> time, peer: durable own sqlite tasks 64 -> time, against: SQLite, unit: /s}
-      - {what: "64 tasks", ours: durable own file tasks 64 -> time, peer: durable own redis tasks 64 -> time, against: Redis, unit: /s}
-      - {what: "8 processes", ours: durable own file processes 8 -> time, peer: durable own sqlite processes 8 -> time, against: SQLite, unit: /s}
-      - {what: "8 processes", ours: durable own file processes 8 -> time, peer: durable own redis processes 8 -> time, against: Redis, unit: /s}
-      - {what: "64 processes", ours: durable own file processes 64 -> time, peer: durable own sqlite processes 64 -> time, against: SQLite, unit: /s}
-      - {what: "64 processes", ours: durable own file processes 64 -> time, peer: durable own redis processes 64 -> time, against: Redis, unit: /s}
-      - {what: "8 senders to 3 workers", ours: durable own file workers 8 -> time, peer: durable own sqlite workers 8 -> time, against: SQLite, unit: /s}
-      - {what: "8 senders to 3 workers", ours: durable own file workers 8 -> time, peer: durable own redis workers 8 -> time, against: Redis, unit: /s}
-      - {what: "pub-sub, 1 publisher", ours: durable own file subscribers 1 -> time, peer: durable own sqlite subscribers 1 -> time, against: SQLite, unit: /s}
-      - {what: "pub-sub, 8 publishers", ours: durable own file subscribers 8 -> time, peer: durable own sqlite subscribers 8 -> time, against: SQLite, unit: /s}
-      - {what: "1 thread, without sync", ours: durable own file+nosync threads 1 -> time, peer: durable own sqlite+nosync threads 1 -> time, against: SQLite, unit: /s}
-      - {what: "1 thread, without sync", ours: durable own file+nosync threads 1 -> time, peer: durable own redis+nosync threads 1 -> time, against: Redis, unit: /s}
+      - {what: 1 thread, ours: " threads 1"}
+      - {what: 8 threads, ours: " threads 8"}
+      - {what: 64 threads, ours: " threads 64"}
+      - {what: 8 tasks, ours: " tasks 8"}
+      - {what: 64 tasks, ours: " tasks 64"}
+      - {what: 8 processes, ours: " processes 8"}
+      - {what: 64 processes, ours: " processes 64"}
+      - {what: 8 senders to 3 workers, ours: " workers 8"}
+      - {what: "1 thread, without sync", ours: "+nosync threads 1"}
+
+  - name: pubsub-file
+    page: broker/docs/performance.md
+    group: disk
+    rounds: 3
+    columns:
+      - {title: EventBroker, side: "durable own file subscribers {} -> time", unit: /s}
+      - {title: SQLite, side: "durable own sqlite subscribers {} -> time", unit: /s}
+      - {title: "EventBroker, slow disk", side: "durable 2ms file subscribers {} -> time", unit: /s}
+      - {title: "SQLite, slow disk", side: "durable 2ms sqlite subscribers {} -> time", unit: /s}
+    rows:
+      - {what: 1 publisher, ours: "1"}
+      - {what: 8 publishers, ours: "8"}
 
   - name: readme-file
     page: README.md
     group: disk
     rounds: 3
-    columns:
-      - {title: EventBroker, side: "durable own file{} -> time", unit: /s}
-      - {title: SQLite, side: "durable own sqlite{} -> time", unit: /s}
-      - {title: Redis, side: "durable own redis{} -> time", unit: /s}
+    columns: *own-disk
     rows:
       - {what: 1 thread, ours: " threads 1"}
       - {what: 8 threads, ours: " threads 8"}
@@ -288,16 +308,21 @@ tables:
     group: specified
     rows:
       - {what: "Go, 1 thread", ours: serve go calls 1 -> cpu, peer: serve go plain-calls 1 -> cpu, against: plain broker}
-      - {what: "Go, 2 threads", ours: serve go calls 2 -> cpu, peer: serve go plain-calls 2 -> cpu, against: plain broker}
       - {what: "Go, 8 threads", ours: serve go calls 8 -> cpu, peer: serve go plain-calls 8 -> cpu, against: plain broker}
       - {what: "C++, 1 thread", ours: serve cpp calls 1 -> cpu, peer: serve cpp plain-calls 1 -> cpu, against: plain broker}
-      - {what: "C++, 2 threads", ours: serve cpp calls 2 -> cpu, peer: serve cpp plain-calls 2 -> cpu, against: plain broker}
       - {what: "C++, 8 threads", ours: serve cpp calls 8 -> cpu, peer: serve cpp plain-calls 8 -> cpu, against: plain broker}
       - {what: "Java, 1 thread", ours: serve java calls 1 -> cpu}
       - {what: "Python, 1 thread", ours: serve python calls 1 -> cpu, peer: serve python plain-calls 1 -> cpu, against: plain broker}
-      - {what: "Python, 2 threads", ours: serve python calls 2 -> cpu, peer: serve python plain-calls 2 -> cpu, against: plain broker}
       - {what: "Python, 8 threads", ours: serve python calls 8 -> cpu, peer: serve python plain-calls 8 -> cpu, against: plain broker}
       - {what: "Python, ctypes, 1 thread", ours: serve ctypes calls 1 -> cpu, peer: serve python plain-calls 1 -> cpu, against: plain broker, at_most: 1.6}
+
+  # Further rows, which the page leaves out.
+  - name: more-plain-brokers
+    group: core
+    rows:
+      - {what: "Go, 2 threads", ours: serve go calls 2 -> cpu, peer: serve go plain-calls 2 -> cpu, against: plain broker}
+      - {what: "C++, 2 threads", ours: serve cpp calls 2 -> cpu, peer: serve cpp plain-calls 2 -> cpu, against: plain broker}
+      - {what: "Python, 2 threads", ours: serve python calls 2 -> cpu, peer: serve python plain-calls 2 -> cpu, against: plain broker}
       - {what: "Python, ctypes, 2 threads", ours: serve ctypes calls 2 -> cpu, peer: serve python plain-calls 2 -> cpu, against: plain broker, at_most: 0.5}
       - {what: "Python, ctypes, 8 threads", ours: serve ctypes calls 8 -> cpu, peer: serve python plain-calls 8 -> cpu, against: plain broker, at_most: 0.5}
 
@@ -332,17 +357,22 @@ tables:
     rows:
       - {what: "Go, drain, 10 × 100", ours: fanout go drain 10 100 -> cpu, peer: fanout go plain 10 100 -> cpu, against: a plain broker, at_most: 1.3}
       - {what: "Go, lanes, 10 × 100", ours: fanout go lanes 10 100 -> cpu, peer: fanout go watermill 10 100 -> cpu, against: Watermill}
-      - {what: "Go, pool, 10 × 100", ours: fanout go pool 10 100 -> cpu, peer: fanout go watermill 10 100 -> cpu, against: Watermill}
       - {what: "C++, drain, 10 × 100", ours: fanout cpp drain 10 100 -> cpu, peer: fanout cpp signals2 10 100 -> cpu, against: boost.signals2, at_most: 5}
       - {what: "Python, drain, 10 × 100", ours: fanout python drain 10 100 -> cpu, peer: fanout python pyee 10 100 -> cpu, against: pyee, at_most: 1.3}
       - {what: "Python, ctypes, drain, 10 × 100", ours: fanout ctypes drain 10 100 -> cpu, peer: fanout python pyee 10 100 -> cpu, against: pyee, at_most: 10}
       - {what: "Python, lanes, 10 × 100", ours: fanout python lanes 10 100 -> cpu, peer: fanout python plain 10 100 -> cpu, against: queue.Queue, at_most: 0.6}
-      - {what: "Python, ctypes, lanes, 10 × 100", ours: fanout ctypes lanes 10 100 -> cpu, peer: fanout python plain 10 100 -> cpu, against: queue.Queue, at_most: 1.7}
       - {what: "Python, pool, 10 × 100", ours: fanout python pool 10 100 -> cpu, peer: fanout python plain 10 100 -> cpu, against: queue.Queue, at_most: 1.5}
       - {what: "Python, drain, 1 × 1", ours: fanout python drain 1 1 -> cpu, peer: fanout python pyee 1 1 -> cpu, against: pyee, at_most: 1.5,
          reason: "The work in Go alone takes as long as pyee, and five calls into Go half as long."}
-      - {what: "Python, drain, 1 × 1, beside 3,000 idle topics", ours: fanout python drain+3000 1 1 -> cpu, peer: fanout python drain+300 1 1 -> cpu, against: beside 300, at_most: 2}
       - {what: "Python, lanes, 1,000 × 1", ours: fanout python lanes 1000 1 -> cpu, peer: fanout python plain 1000 1 -> cpu, against: queue.Queue, at_most: 1}
+
+  # Further rows, which the page leaves out.
+  - name: more-pubsub
+    group: core
+    rows:
+      - {what: "Go, pool, 10 × 100", ours: fanout go pool 10 100 -> cpu, peer: fanout go watermill 10 100 -> cpu, against: Watermill}
+      - {what: "Python, ctypes, lanes, 10 × 100", ours: fanout ctypes lanes 10 100 -> cpu, peer: fanout python plain 10 100 -> cpu, against: queue.Queue, at_most: 1.7}
+      - {what: "Python, drain, 1 × 1, beside 3,000 idle topics", ours: fanout python drain+3000 1 1 -> cpu, peer: fanout python drain+300 1 1 -> cpu, against: beside 300, at_most: 2}
       - {what: "Python, ctypes, lanes, 1,000 × 1", ours: fanout ctypes lanes 1000 1 -> cpu, peer: fanout python plain 1000 1 -> cpu, against: queue.Queue, at_most: 1}
 
   # N+N means N processes that send and N that serve, with one topic and one thread each, in order of keys. Together
@@ -377,7 +407,6 @@ tables:
 
   # The same load with the default sync.
   - name: process-counts
-    page: broker/docs/performance.md
     group: disk
     rounds: 3
     columns:
@@ -507,7 +536,6 @@ tables:
       - {what: "delayed records in a file: extra memory", ours: delayed file 1000000 -> more, unit: MB, at_most: 60}
 
   - name: delayed
-    page: broker/docs/performance.md
     group: keys
     rounds: 1
     columns:
