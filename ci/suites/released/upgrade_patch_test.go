@@ -44,7 +44,8 @@ var listItem = regexp.MustCompile(`(?m)^- (.*(?:\n  .*)*)`)
 // upgradeSteps returns the items of the changelog's section "Upgrade from VERSION", each on one line.
 func upgradeSteps(changelog, version string) (steps []string) {
 	_, section, _ := strings.Cut(changelog, "\n### Upgrade from "+version+"\n")
-	section, _, _ = strings.Cut(section, "\n##")
+	section, _, _ = strings.Cut(section, "\n## ")
+	section, _, _ = strings.Cut(section, "\n### ")
 	for _, item := range listItem.FindAllStringSubmatch(section, -1) {
 		steps = append(steps, strings.Join(strings.Fields(item[1]), " "))
 	}
