@@ -22,18 +22,23 @@ abstract class Abi {
     abstract long output();
     abstract long outputSize();
     abstract boolean needsLargerOutput(long result) throws Throwable;
+    abstract long check(long result) throws Throwable;
 
 `
 
 const javaFunction = `
     private static final MemorySegment %[1]s = Library.function("%[1]s");
     final long %[2]s(%[3]s) throws Throwable {
-        long result;
-        do result = Libc.call(%[1]s, %[4]s);
-        while (needsLargerOutput(result));
-        return result;
+        %[4]s
     }
 `
+
+// javaRetry is the body of a function with a buf. Other functions get the same arguments each time, so a second call
+// would not help them.
+const javaRetry = `long result;
+        do result = %s;
+        while (needsLargerOutput(result));
+        return check(result);`
 
 // javaArguments is the number of arguments that Libc.call passes to every function.
 const javaArguments = 12
@@ -66,8 +71,13 @@ func javaClass(code string, functions []function) string {
 			for range javaArguments - len(f.params) {
 				args = append(args, "0")
 			}
+			call := fmt.Sprintf("Libc.call(%s, %s)", f.name, strings.Join(args, ", "))
+			body := "return check(" + call + ");"
+			if slices.ContainsFunc(f.params, func(p param) bool { return p.name == "buf" }) {
+				body = fmt.Sprintf(javaRetry, call)
+			}
 			fmt.Fprintf(&out, javaFunction, f.name, camelCase(strings.TrimPrefix(f.name, "eb_")),
-				strings.Join(params, ", "), strings.Join(args, ", "))
+				strings.Join(params, ", "), body)
 		}
 	}
 	return out.String() + "}\n"

@@ -225,20 +225,25 @@ final class Call extends Abi {
         return new FrameReader(output);
     }
 
-    /**
-     * Returns false for a result, true after it has enlarged the output, and throws for any other status. The size, the
-     * cause and the message belong to the system's thread. Nothing may block before they are read, because a virtual
-     * thread could continue on another carrier.
-     */
+    /** Enlarges the output if the library asks for that. The size belongs to the system's thread, as in check. */
     @Override
     boolean needsLargerOutput(long result) throws Throwable {
-        if (result >= -1 || result == FULL && allowsFull) {
+        if (result != BUFFER_TOO_SMALL) {
             return false;
         }
-        if (result == BUFFER_TOO_SMALL) {
-            long needed = Libc.call(NEEDED, 0, 0, 0);
-            reserve(items, items == 1 ? needed + needed / 4 : needed); // a list may grow before the next call
-            return true;
+        long needed = Libc.call(NEEDED, 0, 0, 0);
+        reserve(items, items == 1 ? needed + needed / 4 : needed); // a list may grow before the next call
+        return true;
+    }
+
+    /**
+     * Returns a result, and throws for a status. The cause and the message belong to the system's thread. Nothing may
+     * block before they are read, because a virtual thread could continue on another carrier.
+     */
+    @Override
+    long check(long result) throws Throwable {
+        if (result >= -1 || result == FULL && allowsFull) {
+            return result;
         }
         long length = Libc.call(LAST_ERROR, block, OUTPUT_SIZE, 0);
         long why = Libc.call(LAST_CAUSE, 0, 0, 0);
