@@ -8,12 +8,12 @@ import (
 	"iter"
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/spf13/pflag"
 
 	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/internal/namelist"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -144,16 +144,7 @@ func (e *nameError) Error() string {
 	if len(e.existing) == 0 {
 		return text + "; it has no " + e.noun + "s at all"
 	}
-	names := slices.Clone(e.existing) // the most similar first, because a long list is cut
-	slices.SortStableFunc(names, func(x, y string) int { return sharedPrefix(y, e.name) - sharedPrefix(x, e.name) })
-	return fmt.Sprintf("%s; its %ss are: %s", text, e.noun, someOf(names, 20))
-}
-
-func sharedPrefix(x, y string) (n int) {
-	for n < min(len(x), len(y)) && strings.EqualFold(x[n:n+1], y[n:n+1]) {
-		n++
-	}
-	return n
+	return fmt.Sprintf("%s; its %ss are: %s", text, e.noun, namelist.Near(e.name, slices.Values(e.existing)))
 }
 
 // isOnlyInWindow reports whether the topic no longer has a record that a group has not settled.
