@@ -29,9 +29,7 @@ names that ID, and exits with 1.
 ` + idsHelp,
 		Example: `  eventbroker cancel orders.db reminders call-17
   eventbroker cancel orders.db reminders --keep-id --yes -- call-17 call-23`,
-		GroupID:           groupRepair,
-		Args:              arguments,
-		ValidArgsFunction: a.complete,
+		GroupID: groupRepair,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			ids, err := distinctIDs(args[2:])
 			if err != nil {

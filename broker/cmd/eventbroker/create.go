@@ -68,9 +68,7 @@ group has not settled, unless --start says otherwise.
   eventbroker create orders.db audit archive --order partition --partitions 8
   eventbroker create orders.db orders --id-window 24h --retain 7d --retain-bytes 10GB
   eventbroker create orders.db orders report --start yesterday`,
-		GroupID:           groupRepair,
-		Args:              arguments,
-		ValidArgsFunction: a.complete,
+		GroupID: groupRepair,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			h, err := parseHome(args[0])
 			if err != nil {

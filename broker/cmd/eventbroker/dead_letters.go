@@ -23,9 +23,7 @@ the number is called delivery.`,
 		Example: `  eventbroker dead-letters orders.db orders billing
   eventbroker dead-letters orders.db orders billing --count   how many for each reason
   eventbroker dead-letters orders.db orders billing --limit 0 --json > letters.jsonl`,
-		GroupID:           groupInspect,
-		Args:              arguments,
-		ValidArgsFunction: a.complete,
+		GroupID: groupInspect,
 	}
 	reason := cmd.Flags().String("reason", "", "only dead letters whose reason contains this `TEXT`")
 	after := cmd.Flags().Int64("after", 0, "only dead letters above this `NUMBER`")

@@ -19,9 +19,7 @@ due first. A record that is due stays here until a worker asks for records and i
 partition has room. With --json it prints one line for each record.`,
 		Example: `  eventbroker delayed orders.db reminders
   eventbroker delayed orders.db reminders --limit 0 --json > reminders.jsonl`,
-		GroupID:           groupInspect,
-		Args:              arguments,
-		ValidArgsFunction: a.complete,
+		GroupID: groupInspect,
 	}
 	after := cmd.Flags().String("after", "", "continue at the `CURSOR` that an earlier run has printed")
 	list := a.newListing(cmd, 20, "show `N` records")

@@ -26,9 +26,7 @@ deletes the topic with all records, its history and its groups. delete says how 
 that is, and asks. If more has arrived by the time you answer, it deletes nothing.`,
 		Example: `  eventbroker delete orders.db orders --group old-report
   eventbroker delete orders.db trial --whole-topic --yes`,
-		GroupID:           groupRepair,
-		Args:              arguments,
-		ValidArgsFunction: a.complete,
+		GroupID: groupRepair,
 	}
 	flags := cmd.Flags()
 	group := flags.String("group", "", "delete only this `GROUP`")

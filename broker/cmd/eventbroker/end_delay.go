@@ -29,9 +29,7 @@ For records in a back-off, see retry.
 ` + idsHelp,
 		Example: `  eventbroker end-delay orders.db reminders call-17
   eventbroker end-delay orders.db reminders --all`,
-		GroupID:           groupRepair,
-		Args:              arguments,
-		ValidArgsFunction: a.complete,
+		GroupID: groupRepair,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			ids, err := distinctIDs(args[2:])
 			switch {

@@ -40,9 +40,7 @@ is outdated if a later record has taken its id. Control characters appear as
 escapes, and a record that is not UTF-8 in base64.`,
 		Example: `  eventbroker find orders.db order-17
   eventbroker find orders.db orders order-17 --json   for a script`,
-		GroupID:           groupInspect,
-		Args:              arguments,
-		ValidArgsFunction: a.complete,
+		GroupID: groupInspect,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			id := args[len(args)-1]
 			if err := checkID(id); err != nil {

@@ -25,10 +25,8 @@ with such an id is no duplicate, so every group gets its record. The earlier rec
 stays as it is. An unknown ID is no error. For the id of a delayed record, use cancel.
 
 ` + idsHelp,
-		Example:           `  eventbroker forget orders.db exports export-17`,
-		GroupID:           groupRepair,
-		Args:              arguments,
-		ValidArgsFunction: a.complete,
+		Example: `  eventbroker forget orders.db exports export-17`,
+		GroupID: groupRepair,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			ids, err := distinctIDs(args[2:])
 			if err != nil {

@@ -22,9 +22,7 @@ They show the names of topics and groups, but no payloads, keys or reasons.
 After a failure, metrics keeps opening the broker again, so it follows a restore.`,
 		Example: `  eventbroker metrics orders.db
   eventbroker metrics orders.db --listen :9464   for other machines, too`,
-		GroupID:           groupInspect,
-		Args:              arguments,
-		ValidArgsFunction: a.complete,
+		GroupID: groupInspect,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return a.withConnection(cmd.Context(), args[0], func(c *connection) error {
 				listener, err := net.Listen("tcp", address)

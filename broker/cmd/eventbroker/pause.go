@@ -27,10 +27,8 @@ func (a *app) pauseCommand() *cobra.Command {
 database is down. Running handlers finish, their results count, and the workers
 stay. The pause lasts until resume, also after a restart. Meanwhile the group keeps
 the topic's records, so a partition may become full.`,
-		Example:           `  eventbroker pause orders.db orders billing`,
-		GroupID:           groupRepair,
-		Args:              arguments,
-		ValidArgsFunction: a.complete,
+		Example: `  eventbroker pause orders.db orders billing`,
+		GroupID: groupRepair,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return a.withTarget(cmd.Context(), args, a.pause)
 		},
@@ -60,10 +58,8 @@ func (a *app) resumeCommand() *cobra.Command {
 		Short: "end the pause of a group",
 		Long: `resume ends the pause of a group, and wakes its workers at once. A record in a
 back-off still waits for its time; retry ends that.`,
-		Example:           `  eventbroker resume orders.db orders billing`,
-		GroupID:           groupRepair,
-		Args:              arguments,
-		ValidArgsFunction: a.complete,
+		Example: `  eventbroker resume orders.db orders billing`,
+		GroupID: groupRepair,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return a.withTarget(cmd.Context(), args, a.resume)
 		},

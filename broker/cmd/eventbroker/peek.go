@@ -41,9 +41,7 @@ except for its id. Delayed records and redelivered dead letters are only counted
   eventbroker peek orders.db orders --since 2h          what was sent from then on
   eventbroker peek orders.db orders --since yesterday --until today --limit 0 --json
   eventbroker peek orders.db orders --partition 2 --offset 17 --limit 1 --full`,
-		GroupID:           groupInspect,
-		Args:              arguments,
-		ValidArgsFunction: a.complete,
+		GroupID: groupInspect,
 	}
 	flags := cmd.Flags()
 	pending := flags.Bool("pending", false, "show the group's records that are in flight or have failed")

@@ -94,8 +94,6 @@ func (a *app) withDeadLetters(
 	named := flags.StringArray("number", nil, "take the dead letter `N`, as dead-letters shows it; may be repeated")
 	reason := flags.String("reason", "", "only dead letters whose reason contains this `TEXT`")
 	cmd.GroupID = groupRepair
-	cmd.Args = arguments
-	cmd.ValidArgsFunction = a.complete
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		switch takesAll := len(*named) == 0 && *reason == ""; {
 		case *all && !takesAll:

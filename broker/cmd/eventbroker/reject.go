@@ -53,9 +53,7 @@ service replaces its worker; a loop waits for its body. If the group is neither
 retrying nor running the record, reject says why, and exits with 1.`,
 		Example: `  eventbroker reject orders.db orders billing --id order-17
   eventbroker reject orders.db orders billing --partition 2 --offset 17`,
-		GroupID:           groupRepair,
-		Args:              arguments,
-		ValidArgsFunction: a.complete,
+		GroupID: groupRepair,
 	}
 	flags := cmd.Flags()
 	flags.StringVar(&name.ID, "id", "", "the `ID` of the record")

@@ -14,6 +14,7 @@ func replicaCommand() *cobra.Command {
 		Use:                "replica",
 		Short:              "run a replica of a cluster",
 		GroupID:            groupCluster,
+		Args:               cobra.ArbitraryArgs,
 		DisableFlagParsing: true,
 		RunE: func(*cobra.Command, []string) error {
 			return usagef("replica has its own flags, so it must be the first word")

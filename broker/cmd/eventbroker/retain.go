@@ -46,9 +46,7 @@ change that may drop records at once. Without flags, it shows the history.`,
 		Example: `  eventbroker retain orders.db orders --for 7d --max-bytes 10GB
   eventbroker retain orders.db orders --for 0   keep only the limit of the size
   eventbroker retain orders.db orders --off`,
-		GroupID:           groupMove,
-		Args:              arguments,
-		ValidArgsFunction: a.complete,
+		GroupID: groupMove,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if off && f.isGiven() {
 				return usagef("--off excludes --for and --max-bytes")

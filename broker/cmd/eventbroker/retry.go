@@ -18,9 +18,7 @@ it. The records keep their order and their number of attempts. For dead letters,
 see redeliver.`,
 		Example: `  eventbroker retry orders.db orders billing
   eventbroker retry orders.db orders billing --partition 2 --offset 17`,
-		GroupID:           groupRepair,
-		Args:              arguments,
-		ValidArgsFunction: a.complete,
+		GroupID: groupRepair,
 	}
 	flags := cmd.Flags()
 	partition := flags.Int("partition", 0, "the partition `P` of the one record")

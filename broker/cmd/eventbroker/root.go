@@ -105,6 +105,10 @@ Exit codes: 0 done, 1 failed or not confirmed, 2 wrong argument or name,
 	for _, cmd := range root.Commands() {
 		cmdline.UseReaders(cmd.Flags())
 		cmd.SuggestFor = strings.Fields(otherNames[cmd.Name()])
+		if cmd.Args == nil { // the other commands complete file names, or choose their own completion
+			cmd.Args = arguments
+			cmd.ValidArgsFunction = a.complete
+		}
 	}
 	root.SetFlagErrorFunc(explainFlag)
 	return root

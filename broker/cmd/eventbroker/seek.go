@@ -51,9 +51,7 @@ handler with a new version in their ids, such as order-17/v2.
   eventbroker seek orders.db orders billing --to oldest             repeat all that the topic has
   eventbroker seek orders.db orders billing --to 2h                 repeat the last two hours
   eventbroker seek orders.db orders billing --to '2026-03-01 14:00'`,
-		GroupID:           groupRepair,
-		Args:              arguments,
-		ValidArgsFunction: a.complete,
+		GroupID: groupRepair,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			var only *int
 			if cmd.Flags().Changed("partition") {

@@ -71,9 +71,7 @@ A full or nearly full disk is a problem of every topic. So is a broker that has 
 		Example: `  eventbroker status orders.db
   eventbroker status nats://127.0.0.1:4222/shop orders billing
   eventbroker status orders.db --check --json   for a script`,
-		GroupID:           groupInspect,
-		Args:              arguments,
-		ValidArgsFunction: a.complete,
+		GroupID: groupInspect,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return a.withTarget(cmd.Context(), args, func(t *target) error {
 				o, err := t.overview()

@@ -44,9 +44,7 @@ The live page has no TLS. From another machine, use an SSH tunnel or a proxy wit
   eventbroker web orders.db --read-only
   eventbroker web orders.db --listen 127.0.0.1:8080 --host ops.example.com
   eventbroker web orders.db --metrics-listen :9464`,
-		GroupID:           groupInspect,
-		Args:              arguments,
-		ValidArgsFunction: a.complete,
+		GroupID: groupInspect,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if strings.HasPrefix(address, ":") { // a habit from other servers, or an empty variable
 				return usagef("--listen needs a host, because the page has no TLS; write 127.0.0.1%s for this "+
