@@ -126,10 +126,10 @@ func TestAges(t *testing.T) {
 		zeros int
 	}{
 		"nothing waits":             {event.GroupStatus{}, 2},
-		"a clock is ahead":          {event.GroupStatus{Lag: 1, InFlight: 1, Oldest: future, Since: future}, 2},
+		"a clock is ahead":          {event.GroupStatus{Lag: 1, InFlight: 1, WaitingSince: future, Since: future}, 2},
 		"the record has no time":    {event.GroupStatus{Lag: 1}, 1},
 		"nor has its delivery one":  {event.GroupStatus{Lag: 1, InFlight: 1}, 0},
-		"an old record is replayed": {event.GroupStatus{Lag: 1, Oldest: time.UnixMilli(1), Replaying: true}, 1},
+		"an old record is replayed": {event.GroupStatus{WaitingSince: time.UnixMilli(1), Lag: 1, Replaying: true}, 1},
 	} {
 		text := get(Handler(withGroup(c.group, future), nil), "/metrics").Body.String()
 		assert.Equal(t, c.zeros, strings.Count(text, "age_seconds{group"), name)

@@ -149,7 +149,7 @@ func (e *nameError) Error() string {
 
 // isOnlyInWindow reports whether the topic no longer has a record that a group has not settled.
 func (t *target) isOnlyInWindow(partition int, offset int64) bool {
-	oldest := t.status.History.Oldest // empty from a replica of an earlier version
+	oldest := t.status.History.Oldest // may be too short if the topic has been created again since
 	return partition < len(oldest) && offset < oldest[partition]
 }
 

@@ -164,12 +164,11 @@ func WaitingSince(t *base.TopicStatus, g *base.GroupStatus, now time.Time) time.
 	if g.Replaying {
 		return time.Time{}
 	}
-	since := cmp.Or(g.WaitingSince, g.Oldest) // an older replica has only Oldest
 	_, isOverdue := Overdue(t.NextDue, now)
-	hasWaitedLonger := since.IsZero() || t.NextDue.Before(since)
+	hasWaitedLonger := g.WaitingSince.IsZero() || t.NextDue.Before(g.WaitingSince)
 	// In a full partition, the record may wait only for the slowest group, whose lag shows that.
 	if isOverdue && t.Full == 0 && hasWaitedLonger {
 		return t.NextDue
 	}
-	return since
+	return g.WaitingSince
 }

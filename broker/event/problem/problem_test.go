@@ -90,17 +90,17 @@ func TestFind_KindsAtTheirLimits(t *testing.T) {
 		group group
 		want  string
 	}{
-		{topic{}, group{Members: m, Lag: 3, Oldest: old, Damaged: 1}, "damaged 3"},
+		{topic{}, group{Members: m, Lag: 3, WaitingSince: old, Damaged: 1}, "damaged 3"},
 		{topic{}, group{Since: hung}, "stuck 1"},
 		{topic{}, group{Since: hung, FullWindows: 1}, "stuck 1, window_full 0"},
 		{topic{}, group{Retrying: 1, FullWindows: 1}, "window_full 1"},
 		{topic{}, group{FullWindows: 1}, ""},
 		{topic{}, group{Lag: 1}, "no_members 1"},
-		{topic{}, group{Members: m, Lag: 1, InFlight: 1, Oldest: old}, ""},
+		{topic{}, group{Members: m, Lag: 1, InFlight: 1, WaitingSince: old}, ""},
 		{topic{NextDue: old}, group{Members: m}, "behind 0"},
-		{topic{NextDue: old}, group{Members: m, Lag: 1, Oldest: now}, "behind 1"},
-		{topic{NextDue: now}, group{Members: m, Lag: 1, Oldest: old}, "behind 1"},
-		{topic{NextDue: old, Full: 1}, group{Members: m, Lag: 1, InFlight: 1, Oldest: old}, "full 0"},
+		{topic{NextDue: old}, group{Members: m, Lag: 1, WaitingSince: now}, "behind 1"},
+		{topic{NextDue: now}, group{Members: m, Lag: 1, WaitingSince: old}, "behind 1"},
+		{topic{NextDue: old, Full: 1}, group{Members: m, Lag: 1, InFlight: 1, WaitingSince: old}, "full 0"},
 	} {
 		assert.Equal(t, c.want, stub{}.kinds(c.topic, c.group), "row %d", i)
 	}
@@ -173,7 +173,7 @@ func TestFind_ReportsSuspectsAndThoseWhoWaitForThem(t *testing.T) {
 		{Topic: "u", Group: "other", Records: 1},
 	}}
 	busy := func(name string, lag int) group {
-		return group{Name: name, Members: []string{"m"}, Lag: lag, Oldest: now}
+		return group{Name: name, Members: []string{"m"}, Lag: lag, WaitingSince: now}
 	}
 	assert.Equal(t, "suspects 1, suspects 3", s.kinds(topic{}, busy("crashes", 3), busy("waits", 3), busy("other", 3)))
 	assert.Empty(t, s.kinds(topic{}, busy("waits", 0)))
