@@ -76,7 +76,7 @@ func stateWithBlocks(b *testing.B, blocks int) *state.State {
 	s := state.New()
 	s.Reader.Cache = pages.NewCache(0, nil)
 	limits := broker.Limits{MaxPayload: 100, KafkaLimits: true}
-	hello := protocol.Hello{System: "event", Settings: protocol.Settings{Limit: blocks, Limits: limits}}
+	hello := protocol.Hello{System: "event", Settings: remote.Settings{Limit: blocks, Limits: limits}}
 	opened := applyBatch(s, protocol.Batch{Requests: []protocol.Request{{Data: codec.Latest.Append(nil, hello)}}})
 	require.Nil(b, opened.Answers[0].Error)
 	client := private.NewRemote(machineCaller{machineQuerier{machine: s.Paged()}}, limits)

@@ -56,7 +56,7 @@ func TestMaxBytes_ClientsMayNameEachLimitThatTheBrokerHasHad(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		open := func(level codec.Level, capacity int, limit int64) error {
 			limits := must(broker.NewLimits(broker.Options{MaxBytes: limit}))
-			wanted := protocol.Settings{Limit: capacity, Limits: limits}
+			wanted := remote.Settings{Limit: capacity, Limits: limits}
 			h := protocol.Hello{System: "event", Settings: wanted, Lease: defaultLease}
 			return (&requestSender{transport: &fakeTransport{world: w}, level: level, hello: h}).open(t.Context())
 		}

@@ -72,22 +72,16 @@ type Answer struct {
 // A Welcome tells a client what it has connected to.
 type Welcome struct {
 	Log      uint64
-	Settings Settings
+	Settings remote.Settings
 }
 
 // A Hello is the data of an OpenRequest.
 type Hello struct {
 	System   string // empty for a session without calls
-	Settings Settings
+	Settings remote.Settings
 	Lease    time.Duration
 
 	Existing bool `level:"3"` // the broker must exist; only the settings that are not zero must match
-}
-
-// Settings are the arguments of the constructor of a broker.
-type Settings struct {
-	Limit  int
-	Limits broker.Limits
 }
 
 // An UploadedBroker is the event broker of an upload.

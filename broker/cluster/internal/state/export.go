@@ -81,7 +81,7 @@ func (m *Metadata) Users() (n int) {
 func (m *Metadata) Head() archive.Head {
 	head := archive.Head{Time: m.Time, Settings: map[string]remote.Settings{}}
 	for name, s := range m.Settings {
-		head.Settings[name] = remote.Settings(s)
+		head.Settings[name] = s
 	}
 	return head
 }

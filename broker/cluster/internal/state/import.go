@@ -5,7 +5,6 @@ import (
 	"io"
 
 	"github.com/eventbroker/eventbroker/broker"
-	"github.com/eventbroker/eventbroker/broker/cluster/internal/protocol"
 	"github.com/eventbroker/eventbroker/broker/internal/archive"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
@@ -15,7 +14,7 @@ import (
 func (s *State) ExistingBrokers() map[string]*remote.ExistingBroker {
 	found := map[string]*remote.ExistingBroker{}
 	for name, m := range s.Machines {
-		found[name] = &remote.ExistingBroker{Settings: remote.Settings(s.Settings[name]), HasTopics: m.HasTopics()}
+		found[name] = &remote.ExistingBroker{Settings: s.Settings[name], HasTopics: m.HasTopics()}
 	}
 	return found
 }
@@ -50,7 +49,7 @@ func (s *State) checkArchive(level codec.Level, from io.Reader) (*archive.Archiv
 // addBrokers takes a result of checkArchive.
 func (s *State) addBrokers(a *archive.Archive) {
 	for _, name := range a.Names() { // Check has done the same with state machines of its own
-		_ = s.ensureMachine(name, protocol.Settings(a.Settings[name]))
+		_ = s.ensureMachine(name, a.Settings[name])
 		_ = s.Machines[name].Import(a.Snapshots[name])
 	}
 }

@@ -28,7 +28,7 @@ func (s *State) admit(h protocol.Hello) error {
 	case !h.Existing:
 		return s.ensureMachine(h.System, h.Settings)
 	case exists:
-		return s.ensureMachine(h.System, protocol.Settings{Limit: has.Limit, Limits: broker.Limits{
+		return s.ensureMachine(h.System, remote.Settings{Limit: has.Limit, Limits: broker.Limits{
 			MaxPayload:  cmp.Or(wanted.MaxPayload, has.Limits.MaxPayload),
 			Binary:      wanted.Binary || has.Limits.Binary,
 			KafkaLimits: wanted.KafkaLimits || has.Limits.KafkaLimits,
@@ -40,7 +40,7 @@ func (s *State) admit(h protocol.Hello) error {
 }
 
 // ensureMachine creates the broker, or checks that it has the wanted settings.
-func (s *State) ensureMachine(name string, wanted protocol.Settings) error {
+func (s *State) ensureMachine(name string, wanted remote.Settings) error {
 	system, known := systems[name]
 	if !known {
 		return remote.ErrMalformed
@@ -61,7 +61,7 @@ func (s *State) ensureMachine(name string, wanted protocol.Settings) error {
 
 // checkSettings returns an error unless the broker has the wanted settings. It accepts each max_bytes that the broker
 // has had, because programs pass the first limit, and a client reconnects with the limit in its last welcome (CL-13).
-func (s *State) checkSettings(name string, wanted protocol.Settings) error {
+func (s *State) checkSettings(name string, wanted remote.Settings) error {
 	has := s.Settings[name]
 	if name != "event" || len(s.FormerMaxBytes) == 0 {
 		return compareSettings(wanted, has, systems[name].limit)
@@ -96,7 +96,7 @@ func (s *State) updateMaxBytes(name string) {
 }
 
 // compareSettings returns an error for the first difference.
-func compareSettings(wanted, has protocol.Settings, limit string) error {
+func compareSettings(wanted, has remote.Settings, limit string) error {
 	for _, a := range []struct {
 		name        string
 		wanted, has any
@@ -119,7 +119,7 @@ func compareSettings(wanted, has protocol.Settings, limit string) error {
 
 // CompareLimits returns an error for the first difference.
 func CompareLimits(wanted, has broker.Limits) error {
-	return compareSettings(protocol.Settings{Limits: wanted}, protocol.Settings{Limits: has}, "")
+	return compareSettings(remote.Settings{Limits: wanted}, remote.Settings{Limits: has}, "")
 }
 
 // CheckArguments returns an error unless a broker can be created with these arguments.

@@ -44,14 +44,14 @@ type State struct {
 
 // A Metadata is the state without the brokers. The names of its fields are part of the stored format.
 type Metadata struct {
-	Position uint64                       // the position of the last entry
-	Time     time.Time                    // the time of the last entry
-	Clock    time.Duration                // the clock of the leases; advances at most MaxStep for each entry
-	Counted  time.Time                    // the time of the last entry that was not a probe
-	Slow     bool                         // that entry came after more than MaxStep
-	Settings map[string]protocol.Settings // by system
-	Sessions map[uint64]*Session          // by client
-	Opened   remote.Session               // the last session that was opened
+	Position uint64                     // the position of the last entry
+	Time     time.Time                  // the time of the last entry
+	Clock    time.Duration              // the clock of the leases; advances at most MaxStep for each entry
+	Counted  time.Time                  // the time of the last entry that was not a probe
+	Slow     bool                       // that entry came after more than MaxStep
+	Settings map[string]remote.Settings // by system
+	Sessions map[uint64]*Session        // by client
+	Opened   remote.Session             // the last session that was opened
 
 	Log       uint64         `level:"3"` // identifies the log: the first value of Digest
 	Digest    uint64         `level:"3"` // the running digest of all entries since the first of this level
@@ -67,7 +67,7 @@ type Metadata struct {
 // New returns the state before the first entry.
 func New() *State {
 	return &State{
-		Metadata: Metadata{Settings: map[string]protocol.Settings{}, Sessions: map[uint64]*Session{}},
+		Metadata: Metadata{Settings: map[string]remote.Settings{}, Sessions: map[uint64]*Session{}},
 		Machines: map[string]remote.Machine{},
 		Level:    codec.First,
 		Reader:   pages.NewReader(),

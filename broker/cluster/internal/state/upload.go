@@ -72,7 +72,7 @@ func (s *State) commitUpload(u *Upload, level codec.Level, data []byte) error {
 // importBlocks changes nothing if it fails.
 func (s *State) importBlocks(level codec.Level, b protocol.UploadedBroker, blocks []remote.UploadedBlock) error {
 	isNew := s.Paged() == nil
-	err := s.ensureMachine(archive.Event, protocol.Settings(b.Settings))
+	err := s.ensureMachine(archive.Event, b.Settings)
 	if err == nil {
 		err = s.Paged().(remote.BlockImporter).ImportBlocks(level, b.State, blocks)
 	}
