@@ -15,9 +15,6 @@ import (
 // nothing. A call with dst appends its results to it, allocates nothing if they fit, and returns it unchanged after an
 // error.
 
-// RecordOverhead is what [Poll] counts for a record in addition to its payload.
-const RecordOverhead = base.RecordOverhead
-
 // Join is [event.Broker.Join]. room and need count partitions.
 func Join(b *event.Broker, topic, group, member string, room int) (partitions []int, need int, err error) {
 	return access.Join(b, topic, group, member, room)

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/internal/base"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -81,7 +82,7 @@ func TestPollKeepsWhatWasThere(t *testing.T) {
 
 func TestPollReservesNothingWithoutRoom(t *testing.T) {
 	b := brokerWithRecords(t)
-	const exact = 2*RecordOverhead + len("zero") + len("two")
+	const exact = 2*base.RecordOverhead + len("zero") + len("two")
 	for room := range exact {
 		records, need, err := Poll(b, nil, "t", "g", "m", 64, room)
 		require.NoError(t, err)
