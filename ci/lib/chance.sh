@@ -11,8 +11,8 @@ source "$root/ci/lib/windows.sh"
 # the states that are copied, the damage to the event broker's file, the mix of processes that are killed, and the plans for progress.
 # All other chance is new in each run.
 chance_steps() {
-    "$1" 5 cluster "kit cluster bare" "Cluster: 100 faults" figures +1 with_cluster with_manuals_server only_tables with_rounds 1 -skip '^Test(Workers|Backlog)' ./ci/suites/outage
-    "$1" 3 cluster "kit venv cluster bare" "Cluster: 20 losses of power" figures 4 with_cluster with_manuals_server with_rounds 1 -run '^TestPower' ./ci/suites/pages
+    "$1" 5 cluster "kit cluster bare" "Cluster: 100 faults" figures +1 with_cluster only_tables with_rounds 1 -skip '^Test(Workers|Backlog)' ./ci/suites/outage
+    "$1" 3 cluster "kit venv cluster bare" "Cluster: 20 losses of power" figures 4 with_cluster with_rounds 1 -run '^TestPower' ./ci/suites/pages
     "$1" 5 cluster "kit cluster" "Cluster: 80 replacements, and a killer" with_cluster with_rounds 1 -run '^TestWorkers' ./ci/suites/outage
     "$1" 2 cluster "kit cluster" "Cluster: a backlog in pages, 100 kills" figures 4 with_cluster with_rounds 1 -run '^TestBacklog' ./ci/suites/outage
     "$1" 10 cluster "kit cluster" "Cluster: ids and history, 100 kills each" with_cluster crashes 1 -run OnACluster
@@ -177,11 +177,3 @@ beside_busy_loops() {
 
 # busy_loop PID: ends with this process, however that ends.
 busy_loop() { while kill -0 "$1" 2>/dev/null; do :; done; }
-
-# with_manuals_server COMMAND...: uses the server that cluster-operations.md asks for on three machines. That page says
-# what the latest server does after a loss of power or a full disk.
-with_manuals_server() {
-    local version=v2.14.11
-    GOBIN=$build/tools/nats-server-$version go install -ldflags=-w "github.com/nats-io/nats-server/v2@$version"
-    NATS_SERVER=$build/tools/nats-server-$version/nats-server "$@"
-}

@@ -85,7 +85,7 @@ java_adapter() {
 }
 
 # cluster_programs takes the server from the module of the benchmarks, so that users of the
-# project do not download it.
+# project do not download it. Its version is not the latest, because replicas refuse three servers of 2.15.
 cluster_programs() {
     cd "$root"
     (cd ci/suites/bench && go_program -o "$kit/bin/nats-server$exe" github.com/nats-io/nats-server/v2)

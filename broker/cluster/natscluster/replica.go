@@ -23,7 +23,7 @@ type ReplicaOptions struct {
 	// Copies is how many servers store the log and the snapshots, from 1 through 5. The default is
 	// 3, or 1 on a server that runs alone. Existing streams must have at least as many.
 	Copies int
-	// TrustServers vouches that each server syncs each write, and that no stranger can reach it. It is for servers that
+	// TrustServers vouches that no server can lose a write, and that no stranger can reach it. It is for servers that
 	// you cannot configure, as with hosted NATS. By default the replica asks them, and refuses an unsafe one.
 	TrustServers bool
 	// SnapshotBytes is how much the log grows before the replica saves a snapshot; the default is 16 MiB. If the last

@@ -25,6 +25,8 @@ const (
 	maxUnanswered    = 20 // requests in a row without a responder; a reload may hide the export for a moment
 	maxProbes        = 3  // attempts to learn whether one server admits strangers
 
+	clusteredVersion = "2.14.11" // of the servers in the tests; ci/suites/bench/go.mod chooses it
+
 	settingsAdvice = "\nThen start the replicas again. " +
 		"If you cannot configure the servers, but know that they are safe, pass --trust-servers"
 )
@@ -63,6 +65,7 @@ type serverRun struct {
 type serverSettings struct {
 	serverRun
 	Name         string `json:"server_name"`
+	Version      string `json:"version"`
 	Host         string `json:"host"`      // for clients; with client_advertise, that name
 	HTTPHost     string `json:"http_host"` // unless it is set, the address on which the server listens for clients
 	HTTPPort     int    `json:"http_port"`
@@ -75,6 +78,7 @@ type serverSettings struct {
 			SyncAlways bool `json:"sync_always"`
 		}
 	}
+	Cluster struct{ Name string } // empty if the server runs alone
 }
 
 // listensOn returns the address for clients, as far as the server tells it.
@@ -97,6 +101,12 @@ func (s serverSettings) check() error {
 	if c := s.JetStream.Config; c != nil && !c.SyncAlways {
 		faults = append(faults, "it does not sync each write, so a loss of power would take answered calls. "+
 			"Add this line to the block jetstream of its configuration, and restart it:\n  "+natsconfig.Sync)
+	}
+	// After a crash, 2.15 cuts a stream back to its Raft snapshot and rebuilds the rest, and does not sync that cut.
+	if s.JetStream.Config != nil && s.Cluster.Name != "" && strings.HasPrefix(s.Version, "2.15.") {
+		faults = append(faults, fmt.Sprintf("its version is %s, and clustered servers of 2.15 can lose answered calls "+
+			"or their leader after a loss of power or a full disk. Restart one server at a time with nats-server %s, "+
+			"and with the same configuration and folder.", s.Version, clusteredVersion))
 	}
 	if s.needsLogin() && !s.AuthRequired {
 		faults = append(faults, fmt.Sprintf("it listens on %q without a login, so other machines can read and delete "+

@@ -2,6 +2,7 @@ package natscluster
 
 import (
 	"errors"
+	"fmt"
 	"testing"
 	"time"
 
@@ -90,6 +91,26 @@ func TestSettings_AnUnsafeServerIsRefusedUnlessItIsTrusted(t *testing.T) {
 			_, err = onlyStart(t, url, ReplicaOptions{})
 			requireUnsuitable(t, err, c.want...)
 			assert.Equal(t, 0, publish(t, connect(t, open, Security{}), "a"))
+		})
+	}
+}
+
+// CL-20. The tests have servers of one version only, so this one changes the version in their answers.
+func TestSettings_ClusteredServersOf215AreRefused(t *testing.T) {
+	t.Parallel()
+	for _, count := range []int{1, 3} {
+		t.Run(fmt.Sprint(count, " servers"), func(t *testing.T) {
+			l := testLog(t, servers(t, count, "").URL())
+			answers, err := l.settings.ask(testContext(t), answerTime)
+			require.NoError(t, err)
+			s := answers[l.conn.ConnectedServerId()]
+			require.Equal(t, clusteredVersion, s.Version, "the error must name the tested version")
+			s.Version = "2.15.4"
+			if count > 1 {
+				requireUnsuitable(t, s.check(), "its version is 2.15.4", "nats-server "+clusteredVersion)
+				s.JetStream.Config = nil // then it stores nothing
+			}
+			assert.NoError(t, s.check())
 		})
 	}
 }

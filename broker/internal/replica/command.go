@@ -35,8 +35,9 @@ const help = `Runs the brokers of a cluster, and answers their clients.
   %[1]s --name orders --status     list the replicas that run
 
 A replica refuses a NATS server that does not sync each write, that does not say,
-or that other machines can reach without a login. These print a safe nats.conf:
-for one server on this machine, and for one of three with logins and TLS.
+that other machines can reach without a login, or that is one of several and has
+version 2.15. These print a safe nats.conf: for one server on this machine, and
+for one of three with logins and TLS.
 
   %[1]s --print-config
   %[1]s --print-config --name orders --host 10.0.0.1
@@ -122,7 +123,7 @@ func Run(ctx context.Context, program string, arguments []string, out io.Writer)
 	flags.IntVar(&o.SnapshotBytes, "snapshot-bytes", 0,
 		"save a snapshot after this many `BYTES` of log (default 16777216)")
 	flags.BoolVar(&o.TrustServers, "trust-servers", false,
-		"vouch that the servers sync each write and admit no stranger, as for hosted NATS")
+		"vouch that the servers lose no write and admit no stranger, as for hosted NATS")
 	flags.StringVar(&o.Security.Credentials, "credentials", "", "NATS credentials `FILE`")
 	flags.StringVar(&o.Security.CA, "ca", "", "PEM `FILE` with the authorities to trust")
 	flags.StringVar(&o.Security.Certificate, "certificate", "", "PEM `FILE` with the replica's TLS certificate")
