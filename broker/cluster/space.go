@@ -266,8 +266,12 @@ func (m *spaceManager) reset() {
 	m.mustList = true
 }
 
-// afterStore follows the storing of the last checkpoint, by any replica.
-func (m *spaceManager) afterStore() { m.isTooLarge = false }
+// afterStore follows the storing of the last checkpoint, by any replica. It wakes keepReserve, because the wanted size
+// depends on the stored snapshot.
+func (m *spaceManager) afterStore() {
+	m.isTooLarge = false
+	m.changed.raise()
+}
 
 // track follows an entry whose calls have this many bytes.
 func (m *spaceManager) track(e *protocol.Entry, applied state.Applied, calls int64) {

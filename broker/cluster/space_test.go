@@ -447,6 +447,22 @@ func TestSpace_WorkersMoveRecords(t *testing.T) {
 	}
 }
 
+// Otherwise further sends could take the room that the next two snapshots need.
+func TestSpace_TheReserveCoversTheFirstSnapshotAtOnce(t *testing.T) {
+	for size := 3000; size < 5000; size += 100 { // because some sends let the reserve grow anyway
+		inQuota(t, 1<<30, func(t *testing.T, q *quota) {
+			b := must(ConnectMessage(t.Context(), &fakeTransport{world: q.world}, 3, largePayloads))
+			defer func() { _ = b.Close() }()
+			must(b.CreateTopic("m"))
+			for must(q.pages.Snapshots(t.Context())).Newest.Sum == 0 {
+				must(b.Publish("m", strings.Repeat("x", size)))
+				synctest.Wait()
+			}
+			assert.Greater(t, q.pageBytes(reservePrefix), 3*int64(q.snapshotBytes), size)
+		})
+	}
+}
+
 func TestSpace_TheMessageBrokerGoesOn(t *testing.T) {
 	for limit := int64(300_000); limit < 2_000_000; limit += limit / 3 {
 		inQuota(t, limit, func(t *testing.T, q *quota) {
