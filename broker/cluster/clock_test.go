@@ -1,6 +1,8 @@
 package cluster
 
 import (
+	"context"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -8,6 +10,52 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/event"
 )
+
+// A delayedLog delivers each entry after a delay.
+type delayedLog struct {
+	*pageStore
+	delay atomic.Int64
+}
+
+func (l *delayedLog) Tail(ctx context.Context, from uint64, each func(Entry) error) error {
+	return l.pageStore.Tail(ctx, from, func(e Entry) error {
+		sleep(ctx, time.Duration(l.delay.Load()))
+		return each(e)
+	})
+}
+
+// Otherwise a query would show records that have expired, even after an earlier query has left them out.
+func TestClock_OfQueriesFollowsTheLogButNotASlowEntry(t *testing.T) {
+	var log delayedLog
+	prepare := func(w *world) {
+		log.pageStore = w.pages
+		w.wrapLog = func() Log { return &log }
+	}
+	runWorld(t, prepare, func(t *testing.T, w *world) {
+		b, _ := w.connect(Options{})
+		aheadAfterACall := func() time.Duration {
+			must(b.Create("t", 2))
+			for i := range w.replicas {
+				r := w.replicas[i].Load()
+				r.mu.Lock()
+				now, hasAnswered := r.now(), r.role.answered
+				r.mu.Unlock()
+				if hasAnswered {
+					return time.Until(now)
+				}
+			}
+			panic("no replica has answered")
+		}
+		log.delay.Store(int64(100 * time.Millisecond))
+		assert.Zero(t, aheadAfterACall())
+		log.delay.Store(0)
+		for _, skew := range []time.Duration{time.Hour, -time.Hour} {
+			time.Sleep(time.Second) // until the standby has caught up
+			w.skew.Store(int64(skew))
+			assert.Equal(t, skew, aheadAfterACall())
+		}
+	})
+}
 
 // FI-11
 func TestClock_SetBackStretchesNoWait(t *testing.T) {

@@ -74,6 +74,7 @@ func (r *Replica) apply(stored Entry) error {
 	if e.BlockSize != 0 && r.state.Pages == nil && r.growth.snapshotSize > defaultSnapshotBytes {
 		runtime.GC() // the pages of a whole broker then fit into the memory of the garbage
 	}
+	clockAtLastEntry := r.state.Time.Add(r.transit)
 	applied, err := r.state.Apply(e)
 	if err != nil {
 		return r.abandonEntry(e.Position, err)
@@ -93,6 +94,13 @@ func (r *Replica) apply(stored Entry) error {
 		if r.pager.unstored == nil && r.pager.usage().isCheckpointDue() {
 			r.pager.order()
 		}
+	}
+	// A slow entry must not set the clock back. But the entry cannot be older than its batch, so more than that means
+	// that the log's clock was set back.
+	r.transit = 0
+	if answers {
+		age := clockAtLastEntry.Add(time.Since(r.applied)).Sub(e.Time)
+		r.transit = min(max(age, 0), time.Since(appended.madeAt))
 	}
 	r.applied = time.Now()
 	r.setTick(cmp.Or(simulated.TickInterval, tickInterval))

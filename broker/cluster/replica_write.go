@@ -82,7 +82,7 @@ func (r *Replica) nextBatch(serial uint64) (data []byte, applied <-chan struct{}
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	b := protocol.Batch{Replica: r.id, Serial: serial}
-	appended := &pendingBatch{applied: make(chan struct{}), ahead: r.peerAhead()}
+	appended := &pendingBatch{applied: make(chan struct{}), madeAt: time.Now(), ahead: r.peerAhead()}
 	r.pendingBatches[serial] = appended
 	delete(r.pendingBatches, serial-keptBatches)
 	if r.state.Position < r.missing.position { // another replica could take requests for answered ones

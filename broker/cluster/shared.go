@@ -24,6 +24,7 @@ type shared struct {
 	growth growth
 
 	applied   time.Time     // when the last entry came, by the local clock
+	transit   time.Duration // how old the last entry was then, as far as earlier entries prove it
 	tickAfter time.Duration // the time from applied until tick fires
 	tick      *time.Timer   // asks for an entry without requests
 }
@@ -42,9 +43,9 @@ func (s *shared) position() uint64 {
 
 // The caller of these methods holds s.mu.
 
-// now returns the log's current time, as long as the replica is healthy. It is early by the time that the last entry
-// took to arrive. The local clock only measures, because it may differ from the log's clock.
-func (s *shared) now() time.Time { return s.state.Time.Add(time.Since(s.applied)) }
+// now returns the log's current time, as long as the replica is healthy. It is early by the time that the fastest
+// entry took to arrive. The local clock only measures, because it may differ from the log's clock.
+func (s *shared) now() time.Time { return s.state.Time.Add(s.transit + time.Since(s.applied)) }
 
 // ownLevel returns the level of the entries and calls that a replica makes without a client. It is the level of the
 // log, because a higher one would stop the replicas of the last release, but at least [codec.OldestClient].
