@@ -80,6 +80,7 @@ type answer struct {
 	Count, Distinct int
 	Reasons         []admin.ReasonCount
 	Payload         string
+	Cut             bool
 	State           event.RecordState
 }
 
@@ -334,6 +335,16 @@ func TestBodyOfUnknownLength(t *testing.T) {
 		require.NoError(t, err)
 		assert.Equal(t, want, answer.StatusCode, body)
 		require.NoError(t, answer.Body.Close())
+	}
+}
+
+func TestPending_SaysThatItEndsAtALimit(t *testing.T) {
+	s := newSite(t, 8, web.Options{})
+	for i := range 8 {
+		s.take(i, strings.Repeat("x", 1_000_000))
+		a := s.ask("GET", "pending"+billing)
+		assert.Len(t, a.Records, min(i+1, 5))
+		assert.Equal(t, i >= 4, a.Cut, i)
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/admin"
 	"github.com/eventbroker/eventbroker/broker/event"
 )
@@ -17,12 +18,16 @@ import (
 const (
 	pageSize = 25   // records
 	maxText  = 4096 // bytes that a list shows of a payload, a key or a header
+
+	maxAnswer = 4 << 20 // bytes of records with which the broker ends a list
 )
 
 // A list is one page of records. The parameter "from" selects the page; the first one needs none.
 type list struct {
 	Records []admin.Record `json:"records"`
 	Next    string         `json:"next"` // "from" of the next page; empty on the last page
+
+	Cut bool `json:"cut,omitempty"` // the last page ends at a limit of the broker, so records may be missing
 }
 
 func newList() list { return list{Records: []admin.Record{}} }
@@ -55,7 +60,13 @@ func (h *Handler) pending(_ context.Context, query url.Values) (any, error) {
 	}
 	if len(records) > end && end < event.MaxPage {
 		page.Next = strconv.Itoa(end)
+		return page, err
 	}
+	size := 0
+	for _, p := range records {
+		size += broker.RecordBytes + len(p.Record.Payload) + len(p.Record.Attributes)
+	}
+	page.Cut = size >= maxAnswer || len(records) >= event.MaxPage
 	return page, err
 }
 

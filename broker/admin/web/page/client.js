@@ -102,7 +102,7 @@
 
 /** @typedef {Omit<BrokerRecord, "payload" | "size">} RecordOutline what a search by id knows of a record */
 /** @typedef {{time: string, title: string, read_only: boolean, topics: Topic[], problems: Problem[]}} Overview */
-/** @typedef {{records: BrokerRecord[], next: string}} List */
+/** @typedef {{records: BrokerRecord[], next: string, cut?: boolean}} List */
 /** @typedef {{count: number, distinct: number, reasons: {reason: string, count: number}[]}} Tally of dead letters */
 /** @typedef {{search: string, matches: {topic: string, record: RecordStatus}[], others: string[]}} SearchResult */
 /** @typedef {Record<string, string | undefined>} Query */

@@ -142,5 +142,6 @@ function recordList(route, row, empty) {
   if (!list || "id" in list || "matches" in list) return html("div", { class: "loading" }, emptyState("Loading…"));
   if (list instanceof RequestError) return emptyState("The list cannot be shown", visible(list.message));
   const nothing = route.pages ? emptyState("No records are left on this page") : empty;
-  return [list.records.length > 0 ? html("ul", { class: "records" }, list.records.map(row)) : nothing, pager(route, list.next)];
+  const cut = list.cut === true && html("p", { class: "totals unlisted" }, "The list has reached its limit, so the group may have more such records.");
+  return [list.records.length > 0 ? html("ul", { class: "records" }, list.records.map(row)) : nothing, cut, pager(route, list.next)];
 }
