@@ -135,7 +135,7 @@ func (a *app) describeStates(t *target, s *admin.RecordStatus) []string {
 	if s.Partition == nil {
 		return nil
 	}
-	lines := commandFields(a.suggestForDelayed(t, s))
+	lines := commandFields(t.home.allowed(a.suggestForDelayed(t, s)))
 	if len(s.Groups) == 0 {
 		lines = append(lines, "  The topic has no group.")
 	}
@@ -147,7 +147,8 @@ func (a *app) describeStates(t *target, s *admin.RecordStatus) []string {
 		if g.Text != "" {
 			lines = append(lines, "    "+admin.Printable(g.Text))
 		}
-		lines = append(lines, commandFields(slices.Concat(a.suggestForWait(t, s, &g), a.suggestForRecord(t, s, &g)))...)
+		commands := slices.Concat(a.suggestForWait(t, s, &g), a.suggestForRecord(t, s, &g))
+		lines = append(lines, commandFields(t.home.allowed(commands))...)
 	}
 	return lines
 }

@@ -25,6 +25,8 @@ type home struct {
 	servers string // may contain passwords, so never print it
 	name    string // the name of the cluster
 	shown   string // the argument without its secrets
+
+	isBackup bool // of a file; only withBroker sets it
 }
 
 // parseHome reads the argument BROKER.
@@ -124,6 +126,7 @@ func (a *app) withBroker(ctx context.Context, argument string, use func(*event.B
 	if err != nil {
 		return err
 	}
+	h.isBackup = a.inspects && file.IsBackup(h.path)
 	return withCloseError(use(b, h), b.Close())
 }
 

@@ -10,7 +10,6 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/admin"
 	"github.com/eventbroker/eventbroker/broker/event"
-	"github.com/eventbroker/eventbroker/broker/file"
 	"github.com/eventbroker/eventbroker/broker/internal/figure"
 )
 
@@ -31,6 +30,11 @@ type problem struct {
 type suggestion struct {
 	Purpose string `json:"purpose"` // scripts may select by it
 	Command string `json:"command"`
+}
+
+// allowed leaves out the commands that would change a backup. Each other command has the purpose "see more".
+func (h home) allowed(commands []suggestion) []suggestion {
+	return slices.DeleteFunc(commands, func(s suggestion) bool { return h.isBackup && s.Purpose != "see more" })
 }
 
 func (a *app) statusCommand() *cobra.Command {
@@ -113,14 +117,9 @@ func (t *target) overview() (admin.Overview, error) {
 
 func (a *app) printStatus(t *target, o admin.Overview, all bool) {
 	problems := []problem{}
-	isBackup := file.IsBackup(t.home.path)
 	for _, p := range o.Problems {
 		topic, g := subjectOf(o, p)
-		commands := a.suggest(t, p, &topic)
-		if isBackup {
-			commands = commands[:min(len(commands), 1)]
-		}
-		problems = append(problems, problem{p, commands, g.Members})
+		problems = append(problems, problem{p, t.home.allowed(a.suggest(t, p, &topic)), g.Members})
 	}
 	if a.json {
 		status := map[string]any{"broker": t.home.absolute(), "time": o.Time, "problems": problems, "topics": o.Topics}
@@ -129,7 +128,7 @@ func (a *app) printStatus(t *target, o admin.Overview, all bool) {
 		_ = a.printJSON(status) // execute reports it
 		return
 	}
-	defer a.printBroker(t.home, o, isBackup)
+	defer a.printBroker(t.home, o)
 	switch {
 	case len(o.Topics) == 0 && len(problems) == 0:
 		fmt.Fprintln(a.out, "The broker has no topics.")
@@ -151,7 +150,7 @@ func (a *app) printStatus(t *target, o admin.Overview, all bool) {
 	if printed < len(problems) {
 		fmt.Fprintf(a.out, "\nTo see the other %s, add --all.\n", figure.Number(len(problems)-printed))
 	}
-	a.printPaused(t.home, o, all, isBackup)
+	a.printPaused(t.home, o, all)
 	a.printCuts(t.home, o, all)
 	var topics []admin.Topic
 	for i, topic := range o.Topics {
@@ -170,19 +169,19 @@ func (a *app) printStatus(t *target, o admin.Overview, all bool) {
 }
 
 // printBroker prints the last lines of the status.
-func (a *app) printBroker(h home, o admin.Overview, isBackup bool) {
+func (a *app) printBroker(h home, o admin.Overview) {
 	fmt.Fprintln(a.out)
 	if o.MaxBytes > 0 {
 		fmt.Fprintf(a.out, "Used: %s of %s (max_bytes)\n", figure.Size(o.UsedBytes), figure.Size(o.MaxBytes))
 	}
-	if isBackup {
+	if h.isBackup {
 		fmt.Fprintln(a.out, "This is a backup, which is read-only. To change it, restore it first.")
 	}
 	fmt.Fprintf(a.out, "Broker: %s\n", printableLines(h.absolute()))
 }
 
 // printPaused prints the paused groups, each with the command that resumes it.
-func (a *app) printPaused(h home, o admin.Overview, all, isBackup bool) {
+func (a *app) printPaused(h home, o admin.Overview, all bool) {
 	paused := 0
 	for _, t := range o.Topics {
 		for _, g := range t.Groups {
@@ -194,7 +193,7 @@ func (a *app) printPaused(h home, o admin.Overview, all, isBackup bool) {
 				fmt.Fprintf(a.out, "\nPAUSED: topic %s, group %s\n", t.Name, g.Name)
 				a.printField("since", describeInstant(g.PausedSince.Truncate(time.Second), o.Time))
 				a.printField("lag", figure.Count(g.Lag, "record"))
-				if !isBackup {
+				if !h.isBackup {
 					a.printField("resume", a.commandLine("resume", h, []string{t.Name, g.Name}))
 				}
 			}

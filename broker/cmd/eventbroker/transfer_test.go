@@ -88,6 +88,8 @@ func TestBackup_IsReadOnlyForAllCommands(t *testing.T) {
 	f := newFixture(t, 1, "billing")
 	f.deadLetters("declined")
 	f.send("", "a pen")
+	ok(t, "send", f.home, "orders", "x", "--id", "now")
+	ok(t, "send", f.home, "orders", "x", "--id", "later", "--delay", "1h")
 	ok(t, "pause", f.home, "orders", "billing")
 	folder := t.TempDir()
 	backup := filepath.Join(folder, "b1.backup")
@@ -98,6 +100,11 @@ func TestBackup_IsReadOnlyForAllCommands(t *testing.T) {
 	assert.Contains(t, status, "eventbroker dead-letters ")
 	assert.Contains(t, status, "This is a backup")
 	assert.NotRegexp(t, "eventbroker (redeliver|discard|delete|resume)", status+ok(t, "status", backup, "--json"))
+	for _, id := range []string{"now", "later"} {
+		const change = "eventbroker (resume|cancel|end-delay)"
+		assert.Regexp(t, change, ok(t, "find", f.home, id))
+		assert.NotRegexp(t, change, ok(t, "find", backup, id)+ok(t, "find", backup, "orders", id))
+	}
 	assert.Contains(t, ok(t, "peek", backup, "orders"), "a pen")
 	assert.Contains(t, ok(t, "dead-letters", backup, "orders", "billing"), "declined")
 	for _, line := range []string{
