@@ -56,7 +56,7 @@ type Report struct {
 	Copies []ServerCopy `json:"copies,omitempty"`
 	// Server is the one from which the replicas read. The losses are those of its copy.
 	Server string `json:"server,omitempty"`
-	// Unread lists the parts of a damaged cluster that Check could not read, each with the reason.
+	// Unread lists the parts of a cluster that could not be read, each with the reason.
 	Unread []string `json:"unread,omitempty"`
 }
 
@@ -66,7 +66,7 @@ type Report struct {
 //
 // The path may also be the address of a running cluster, as in nats://HOST/NAME. Check then reads all its pages through
 // a replica, which stores a lost page again if its cache has a copy. It also reads the newest snapshot and the log, and
-// the copy of each server. If it finds no damage but cannot read all of these, it fails.
+// the copy of each server. If it finds no damage but cannot read all of these, it returns the report and an error.
 func Check(ctx context.Context, path string, o Options) (Report, error) {
 	j := &job{ctx: ctx, options: o, from: homeAt(path), damage: &Damage{}}
 	isArchive, err := isArchive(j.from.Path)
@@ -91,7 +91,7 @@ func Check(ctx context.Context, path string, o Options) (Report, error) {
 	case err != nil:
 		return Report{}, err
 	}
-	r := Report{Damage: *j.damage, Event: j.summary.Event, Message: j.summary.Message}
+	r := Report{Damage: *j.damage, Event: j.summary.Event, Message: j.summary.Message, Unread: j.unread}
 	if j.from.URL != "" {
 		err = j.checkCopies(&r)
 	}
@@ -129,7 +129,7 @@ func Salvage(ctx context.Context, path string, to Home, changes Changes, o Optio
 	if err != nil {
 		return Report{}, err
 	}
-	return Report{Damage: *j.damage, Event: s.Event, Message: s.Message, Clients: s.Clients}, nil
+	return Report{Damage: *j.damage, Event: s.Event, Message: s.Message, Clients: s.Clients, Unread: j.unread}, nil
 }
 
 // sizeOf returns the size of a file, or 0 if that is unknown.

@@ -34,7 +34,11 @@ func (j *job) readIntact(use func(*source) error) error {
 			}
 		}
 		return m.Check(ctx, begin, func(i *cluster.Intact) error {
-			j.unread = i.Unread // no failure yet, because that would hide the damage of the pages
+			j.unread = nil
+			if i.Unread != nil { // no failure yet, because that would hide the damage of the pages
+				j.unread = []string{"the snapshot and the log: " + i.Unread.Error() +
+					"; the replica must read both within the timeout, and needs one more consumer for that"}
+			}
 			*j.damage = i.Damage
 			j.summary = Summary{Clients: i.Clients}
 			s := &source{time: i.Time, settings: i.Settings, machines: map[string]remote.Copyable{}}
@@ -54,10 +58,6 @@ func (j *job) readIntact(use func(*source) error) error {
 // checkCopies adds the copy of each server to the report of a cluster. It fails if no damage is found, but a part is
 // unread.
 func (j *job) checkCopies(r *Report) error {
-	if j.unread != nil {
-		r.Unread = append(r.Unread, "the snapshot and the log: "+j.unread.Error()+
-			"; the replica must read both within the timeout, and needs one more consumer for that")
-	}
 	err := j.withCluster(j.from, func(ctx context.Context, m *cluster.Move) (err error) {
 		r.Copies, err = m.CheckCopies(ctx, j.begin(Reading, 0))
 		return err

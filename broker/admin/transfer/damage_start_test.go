@@ -175,5 +175,7 @@ func TestCluster_CheckFailsIfItCannotReadTheLog(t *testing.T) {
 	_, err := Check(t.Context(), s.home.URL+"/orders", o)
 	assert.Regexp(t, "could not read the snapshot and the log.*maximum consumers", err)
 	target, _ := startReplica(t, s.servers, "new")
-	assert.EqualValues(t, 1, must(Salvage(t.Context(), s.home.URL+"/orders", target, Changes{}, o)).Message.Records)
+	salvaged := must(Salvage(t.Context(), s.home.URL+"/orders", target, Changes{}, o))
+	assert.EqualValues(t, 1, salvaged.Message.Records)
+	assert.Regexp(t, "the snapshot and the log.*maximum consumers", salvaged.Unread)
 }

@@ -32,7 +32,7 @@ type job struct {
 	isArchive bool     // the source is a cluster or its backup
 	progress  Progress // the progress of the current step
 	summary   Summary  // filled while the job runs
-	unread    error    // why the snapshot and the log of a cluster were not checked
+	unread    []string // see Report
 }
 
 func (j *job) run() (Summary, error) {

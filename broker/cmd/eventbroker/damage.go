@@ -25,7 +25,8 @@ servers, it reads the copy of each.
 
 It exits with 0 if the broker is sound, with 3 if it is damaged, and with 1 if a part
 is out of reach, such as a server that is down. Pages that the disk cannot read count
-as damaged. --json has the field damaged, and the complete lists.`,
+as damaged. --json has the complete lists, and the field damaged, which is null if
+no damage is found but a part is out of reach.`,
 		Example: `  eventbroker check orders.db
   eventbroker check nats://127.0.0.1:4222/orders
   eventbroker check /backups/orders.backup --json`,
@@ -40,6 +41,9 @@ as damaged. --json has the field damaged, and the complete lists.`,
 				return transfer.Check(cmd.Context(), cmp.Or(h.path, args[0]), o)
 			})
 			if err != nil {
+				if a.json && len(r.Unread) > 0 {
+					a.report(newDamageReport(r), "")
+				}
 				return err
 			}
 			a.report(newDamageReport(r), "%s%s", describeCopies(r), a.describeCheck(h, r))
@@ -145,9 +149,8 @@ After a gap in the journal of a file:
   - A later group whose start was a time begins at the oldest record. Use seek
     before you start its workers.
 
-The checkpoint may lack its copy on a full disk, or in a file of an earlier release.
-Then salvage corrects one flipped bit, or searches for an older checkpoint, and may
-find none.`,
+If a damaged checkpoint has no second copy, as on a full disk, salvage corrects one
+flipped bit, or searches for an older checkpoint, and may find none.`,
 		Example: `  eventbroker salvage orders.db orders.db.new
   eventbroker salvage nats:///orders nats:///orders-new`,
 		GroupID: groupRepair,
@@ -167,7 +170,7 @@ find none.`,
 			return transfer.Salvage(cmd.Context(), cmp.Or(from.path, args[0]), to.forTransfer(), transfer.Changes{}, o)
 		})
 		if err == nil {
-			a.report(newDamageReport(r), "%s", describeSalvage(from, to, r))
+			a.report(newDamageReport(r), "%s%s", describeCopies(r), describeSalvage(from, to, r))
 		}
 		return err
 	}
@@ -176,7 +179,10 @@ find none.`,
 
 func describeSalvage(from, to home, r transfer.Report) string {
 	saved := fmt.Sprintf("Saved to %s:%s", to, listContents(transfer.Summary{Event: r.Event, Message: r.Message}))
-	if len(r.Faults) == 0 {
+	switch {
+	case len(r.Faults) == 0 && from.isCluster(): // only check reads all that a cluster stores
+		return fmt.Sprintf("No record of %s is lost.\n%s", from, saved)
+	case len(r.Faults) == 0:
 		return fmt.Sprintf("%s is sound.\n%s", from, saved)
 	}
 	text := describeDamage(from, r.Damage) + "\n" + saved

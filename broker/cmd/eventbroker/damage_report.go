@@ -18,7 +18,7 @@ const (
 
 // A damageReport is the JSON of check and salvage.
 type damageReport struct {
-	Damaged bool `json:"damaged"`
+	Damaged *bool `json:"damaged"` // nil if no damage is found, but a part is unread
 	transfer.Report
 }
 
@@ -31,7 +31,10 @@ func newDamageReport(r transfer.Report) damageReport {
 	for i, c := range r.Copies {
 		r.Copies[i].Faults = append([]string{}, c.Faults...)
 	}
-	return damageReport{len(r.Faults) > 0, r}
+	if len(r.Faults) == 0 && len(r.Unread) > 0 {
+		return damageReport{nil, r}
+	}
+	return damageReport{new(len(r.Faults) > 0), r}
 }
 
 func describeFaults(h home, faults []string) string {

@@ -65,6 +65,16 @@ func TestCluster_CheckExitsWithZeroOnlyAfterAllCopies(t *testing.T) {
 		return strings.Contains(r.err, "could not read the copy on server server2: the server is down")
 	}, 2*time.Minute, 10*time.Millisecond)
 	assert.Empty(t, r.out)
+	r = run(t, "check", address, "--json")
+	assert.Equal(t, exitFailed, r.code)
+	assert.Regexp(t, `(?s)"damaged": ?null.*"unread": ?\[\s*"the copy on server server2`, r.out)
+}
+
+func TestSalvage_CallsNoClusterSound(t *testing.T) {
+	from := home{shown: "nats:///shop"}
+	r := transfer.Report{Unread: []string{"the snapshot and the log"}}
+	assert.NotContains(t, describeSalvage(from, home{}, r), "sound")
+	assert.Nil(t, newDamageReport(r).Damaged)
 }
 
 func TestCheck_SaysHowToRepairACopy(t *testing.T) {
