@@ -23,7 +23,7 @@ const (
 type ReplicaStatus struct {
 	ID      string // begins with the time of its start
 	Host    string
-	Version string // the version of EventBroker, such as 0.2.0; replicas of 0.1.0 report their module version
+	Version string // the version of EventBroker
 	Healthy bool   // it can write to the log and read from it
 	Serving bool   // it answers the clients
 	cluster.Status

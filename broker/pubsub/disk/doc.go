@@ -35,7 +35,7 @@
 // [Open] reads the files of all earlier versions, and converts an older format. If the process dies, the power fails or
 // the disk is full meanwhile, the file is complete in the old or the new format. The conversion needs about as much
 // free space as the messages and dead letters take. Open refuses a newer format with [broker.ErrInvalidArgument] and
-// does not change the file. The versions up to 0.6.0 refuse today's format as damaged, and do not change it either.
+// does not change the file.
 //
 // # Copies
 //
