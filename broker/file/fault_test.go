@@ -236,6 +236,35 @@ func TestFullDisk(t *testing.T) {
 	must(b.Publish("t", 0, "there is room again"))
 }
 
+func TestFullDisk_RefusesNoSendThatFitsAtTheNextTry(t *testing.T) {
+	payload := strings.Repeat("x", 1000)
+	for size := int64(60 << 10); size < 80<<10; size += 5 << 10 {
+		tuned := small(&fakeDisk{limit: size})
+		tuned.room = 4096
+		tuned.maxRoom = 4096
+		tuned.block = 4096
+		tuned.deadLetters = 4096
+		tuned.delay = time.Hour // no maintenance, so that only the calls free space
+		tuned.retired = size
+		b := openTuned(t, tempPath(t), Options{MaxPayload: 1000, NoSync: true}, tuned)
+		must(b.Create("t", 1))
+		must(b.Join("t", "g", "m"))
+		for round := range 5 {
+			sent := -1
+			for err := error(nil); err == nil; sent++ {
+				_, err = b.Publish("t", 0, payload)
+			}
+			_, err := b.Publish("t", 0, payload)
+			require.ErrorIs(t, err, broker.ErrDiskFull, "%d bytes, round %d", size, round)
+			require.Positive(t, sent)
+			for range sent {
+				r := must(b.NextAt("t", "g", "m", nil, 1, time.Now())).Records[0]
+				must(b.NextAt("t", "g", "m", []event.Settlement{r.Settle(event.Ack)}, 0, time.Now()))
+			}
+		}
+	}
+}
+
 // Many names give the journal more room, but not at the expense of the reserve.
 func TestFullDisk_WithManyGroups(t *testing.T) {
 	for _, left := range []int64{0, 1 << 20} {
