@@ -43,7 +43,8 @@ func (s *Service) Drain(ctx context.Context) error {
 //
 // In memory, the service first handles all that can run now: the records that were sent before the call, and what
 // their handlers send. Retries get as long again, but at least a second. Close does not wait for delays or a paused
-// group, or for room that nobody makes. In a file or on a cluster, the records that wait stay in the group.
+// group, or for room that nobody makes. The broker's other services may be earlier stages, so it also waits for their
+// work, unless that stands still for a minute. In a file or on a cluster, the records that wait stay in the group.
 func (s *Service) Close() error {
 	caller := currentCaller()
 	service.NewClosing(s.rules, caller).Wait(context.Background(), false, caller.Thread)

@@ -6,6 +6,7 @@ import (
 	"log/slog"
 	"path/filepath"
 	"strconv"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -248,7 +249,7 @@ func TestClose_EndsTheWaitOfABatch(t *testing.T) {
 func TestClose_OfAServiceWaitsForTheEarlierStage(t *testing.T) {
 	withEachOrder(t, func(t *testing.T, r *closingRig) {
 		first := must(r.Serve("a", "g", func(context.Context, *event.HeldRecord) error {
-			time.Sleep(900 * time.Millisecond)
+			time.Sleep(50 * time.Second)
 			return r.send("b", 1)
 		}, event.ServeOptions{Order: r.order}))
 		var handled atomic.Int64
@@ -263,13 +264,63 @@ func TestClose_OfAServiceWaitsForTheEarlierStage(t *testing.T) {
 	})
 }
 
-func TestClose_OfAServiceWaitsASecondForUnrelatedWork(t *testing.T) {
+func TestClose_OfAServiceWaitsForALongHandlerOfTheEarlierStage(t *testing.T) {
+	for _, c := range []struct{ pause, limit time.Duration }{{50 * time.Second, 0}, {time.Hour, 24 * time.Hour}} {
+		withEachOrder(t, func(t *testing.T, r *closingRig) {
+			first := must(r.Serve("a", "g", func(context.Context, *event.HeldRecord) (err error) {
+				for range 3 {
+					time.Sleep(c.pause)
+					err = errors.Join(err, r.send("b", 1))
+				}
+				return err
+			}, event.ServeOptions{Order: r.order, HandlerTimeout: c.limit}))
+			last := must(r.Serve("b", "g", succeeds, event.ServeOptions{Order: r.order}))
+			require.NoError(t, r.send("a", 1))
+			require.NoError(t, errors.Join(last.Close(), first.Close()))
+			assert.EqualValues(t, 3, must(r.Inspect("b")).Groups[0].Acknowledged)
+		})
+	}
+}
+
+func TestClose_OfAServiceWaitsAMinuteForABlockedOne(t *testing.T) {
 	withEachOrder(t, func(t *testing.T, r *closingRig) {
-		r.serve("a", succeed)
-		require.NoError(t, r.send("a", 1))
+		var log strings.Builder
+		slog.SetDefault(slog.New(slog.NewTextHandler(&log, nil)))
+		goOn := make(chan struct{})
+		must(r.Serve("a", "g", func(context.Context, *event.HeldRecord) error {
+			<-goOn
+			return nil
+		}, event.ServeOptions{Order: r.order}))
+		must(r.Send(t.Context(), "a", "", event.SendOptions{}))
+		must(r.Send(t.Context(), "a", "", event.SendOptions{}))
 		began := time.Now()
 		require.NoError(t, r.serve("b", succeed).Close())
-		assert.InDelta(t, time.Second, time.Since(began), float64(100*time.Millisecond))
+		assert.InDelta(t, 60, time.Since(began).Seconds(), 2)
+		close(goOn)
+		r.close(t)
+		assert.Equal(t, 1, strings.Count(log.String(), "close waits for a service"))
+		assert.Contains(t, log.String(), "topic=a group=g running=1")
+	})
+}
+
+func TestClose_OfAServiceWaitsASecondForTheNewRecordsOfOthers(t *testing.T) {
+	withEachOrder(t, func(t *testing.T, r *closingRig) {
+		must(r.Serve("a", "g", func(context.Context, *event.HeldRecord) error {
+			time.Sleep(200 * time.Millisecond)
+			return nil
+		}, event.ServeOptions{Order: r.order}))
+		var sender sync.WaitGroup
+		sender.Go(func() {
+			for range 100 {
+				assert.NoError(t, r.send("a", 1))
+				time.Sleep(100 * time.Millisecond)
+			}
+		})
+		synctest.Wait()
+		began := time.Now()
+		require.NoError(t, r.serve("b", succeed).Close())
+		assert.Less(t, time.Since(began), 2*time.Second)
+		sender.Wait()
 	})
 }
 

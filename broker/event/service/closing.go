@@ -2,11 +2,16 @@ package service
 
 import (
 	"context"
+	"log/slog"
 	"slices"
+	"time"
 
 	"github.com/eventbroker/eventbroker/broker/holder"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
+
+// quietClosing is how long a closing waits before it logs for what.
+const quietClosing = 10 * time.Second
 
 // A Closing ends services without dropping their work (SV-41). In memory, their records would be lost, so it first lets
 // them handle what can run now. Then it stops them together, and waits for their handlers.
@@ -34,10 +39,13 @@ func (c Closing) IsEmpty() bool { return len(c.services) == 0 }
 // Wait does the closing. If the caller would wait for itself, it only stops the services. ctx ends the wait as in
 // [Service.StopAndWait], and the services then stop. closer is the thread of the system that has begun the closing.
 func (c Closing) Wait(ctx context.Context, limited bool, closer holder.Thread) {
-	ctx = remote.WithWaiting(ctx)
+	ctx, cancel := context.WithCancel(remote.WithWaiting(ctx))
+	defer cancel()
 	for _, s := range c.services {
 		s.state.signalClose()
 	}
+	go endStrays(ctx, c.services...)
+	defer time.AfterFunc(quietClosing, c.logWait).Stop()
 	c.finishWork(ctx, closer)
 	for _, s := range c.services {
 		s.StopBy(c.caller, limited)
@@ -45,6 +53,36 @@ func (c Closing) Wait(ctx context.Context, limited bool, closer holder.Thread) {
 	for _, s := range c.services {
 		c.awaitStop(ctx, s, limited)
 	}
+}
+
+// logWait names the services that have work, because the wait may never end: each record may cause another one, or a
+// handler may wait for the closer.
+func (c Closing) logWait() {
+	if c.IsEmpty() {
+		return
+	}
+	services := c.services
+	finishesWork := services[0].group.Home == "" && slices.ContainsFunc(services, (*Service).Running)
+	if finishesWork {
+		services = c.listAll()
+	}
+	for _, s := range services {
+		running := len(listHeld([]*Service{s}))
+		hasWork := running > 0
+		if finishesWork && s.Running() {
+			records, _ := s.member.Runnable(0)
+			hasWork = hasWork || len(records) > 0
+		}
+		if hasWork {
+			s.state.notify(s.group.warning("close waits for a service", slog.Int("running", running)))
+		}
+	}
+}
+
+// listAll returns all services of the broker, except the caller's.
+func (c Closing) listAll() []*Service {
+	b := c.services[0].group.Broker
+	return live.list(func(s *Service) bool { return s.group.Broker == b && !s.options.Loop && s != c.caller.Service })
 }
 
 // awaitStop also returns if [Service.Close] comes meanwhile, because the workers can then finish no record.

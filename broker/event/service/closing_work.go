@@ -21,8 +21,8 @@ type lastWork struct {
 	services []*Service
 	closer   holder.Thread
 
-	// all also has the broker's other services, which may be earlier stages of a pipeline. Their work is not owed,
-	// because it may wait for the closer. But what their handlers send to the services is owed.
+	// all also has the broker's other services, because they may be earlier stages of a pipeline. But an unrelated
+	// handler may wait for the closer, so their work counts only while the owed work moves.
 	all []*Service
 
 	stalls stallWatch
@@ -30,7 +30,7 @@ type lastWork struct {
 	mu      sync.Mutex
 	cutOffs map[string]*cutOff    // by topic
 	seen    map[groupOffset]int64 // the first delivery that the closing has seen of each record
-	isFed   bool                  // an owed handler has sent to the services since the last look
+	movedAt time.Time             // when an owed handler was last seen to begin or to send
 }
 
 type cutOff struct {
@@ -46,16 +46,15 @@ type groupOffset struct {
 }
 
 func newLastWork(c Closing, closer holder.Thread) *lastWork {
-	b := c.services[0].group.Broker
+	all := c.listAll()
 	return &lastWork{
 		services: c.services,
 		closer:   closer,
-		all: live.list(func(s *Service) bool {
-			return s.group.Broker == b && !s.options.Loop && s != c.caller.Service
-		}),
-		stalls:  stallWatch{services: c.services, caller: c.caller.Thread},
-		cutOffs: map[string]*cutOff{},
-		seen:    map[groupOffset]int64{},
+		all:      all,
+		stalls:   stallWatch{services: all, caller: c.caller.Thread},
+		cutOffs:  map[string]*cutOff{},
+		seen:     map[groupOffset]int64{},
+		movedAt:  time.Now(),
 	}
 }
 
@@ -63,6 +62,7 @@ func (w *lastWork) await(ctx context.Context) {
 	clock := grace.Start()
 	var checkedAt time.Duration
 	var lastEnds []int64
+	lastMove := w.readMovedAt()
 	for ctx.Err() == nil && slices.ContainsFunc(w.services, (*Service).Running) {
 		hasWork, isOwed, ends := w.look(clock.Left())
 		// A handler may have sent to a topic and finished, both after the look at that topic.
@@ -70,8 +70,8 @@ func (w *lastWork) await(ctx context.Context) {
 			return
 		}
 		lastEnds = ends
-		if isOwed {
-			clock = clock.WithOwed()
+		if movedAt := w.readMovedAt(); isOwed || movedAt.After(lastMove) { // a look may miss a quick handler
+			clock, lastMove = clock.WithOwed(), movedAt
 		}
 		if clock.Left() < 0 && !w.liftCutOffs(clock.Quiet()) {
 			return
@@ -86,21 +86,30 @@ func (w *lastWork) await(ctx context.Context) {
 	}
 }
 
+func (w *lastWork) readMovedAt() time.Time {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return w.movedAt
+}
+
 // look reports whether a service has work, and whether any of that is owed. It also returns the ends of all partitions.
 func (w *lastWork) look(horizon time.Duration) (hasWork, isOwed bool, ends []int64) {
 	for _, s := range w.all {
 		records, own := w.runnable(s, horizon)
 		ends = append(ends, own...)
-		hasWork = hasWork || len(records) > 0
 		isClosing := len(records) > 0 && slices.Contains(w.services, s)
 		w.mu.Lock()
-		for i := range records {
-			isOwed = (w.owes(s, &records[i]) && isClosing) || isOwed
+		hasOwed := false
+		for i := range records { // another service may be unable to take a record, for example in a blocked event loop
+			hasOwed = (w.owes(s, &records[i]) && (isClosing || records[i].Delivery != 0)) || hasOwed
+		}
+		if isClosing || time.Since(w.movedAt) < max(slowAfter, s.options.HandlerTimeout) {
+			hasWork = hasWork || len(records) > 0
+			isOwed = isOwed || hasOwed
 		}
 		if c := w.cutOffs[s.group.Topic]; c != nil && own != nil && !slices.Equal(c.last, own) {
 			c.last, c.changed = own, time.Now()
 		}
-		isOwed, w.isFed = isOwed || w.isFed, false
 		w.mu.Unlock()
 	}
 	return hasWork, isOwed, ends
@@ -134,12 +143,16 @@ func (w *lastWork) runnable(s *Service, horizon time.Duration) (records []Record
 func (w *lastWork) owes(s *Service, r *Record) bool {
 	at := groupOffset{s.group.Topic, s.group.Name, r.Partition, r.Offset}
 	first, wasSeen := w.seen[at]
-	if !wasSeen && r.Delivery != 0 {
-		w.seen[at] = r.Delivery
-	}
 	c := w.cutOffs[s.group.Topic]
 	isLate := c != nil && r.Partition < len(c.ends) && r.Offset >= c.ends[r.Partition]
-	return r.Attempt == 1 && !isLate && (!wasSeen || first == r.Delivery)
+	isOwed := r.Attempt == 1 && !isLate && (!wasSeen || first == r.Delivery)
+	if !wasSeen && r.Delivery != 0 {
+		w.seen[at] = r.Delivery
+		if isOwed {
+			w.movedAt = time.Now()
+		}
+	}
+	return isOwed
 }
 
 // liftCutOffs removes the cut-offs of the topics that have got no record for this long. It reports whether it has
@@ -169,7 +182,7 @@ func (w *lastWork) noteSend(ctx context.Context, b any, topic string) {
 	if w.isOwedHandler(holder.Of(ctx)) {
 		w.mu.Lock()
 		defer w.mu.Unlock()
-		w.isFed = w.isFed || slices.ContainsFunc(w.services, serves)
+		w.movedAt = time.Now()
 		return
 	}
 	if _, ends := w.all[i].member.Runnable(0); ends != nil {
