@@ -25,6 +25,10 @@ thread_local std::size_t largest = SIZE_MAX;
 /// The number of allocations that are not freed, in all threads.
 std::atomic<int> allocations{0};
 
+/// The same for the arrays of a MiB or more.
+std::atomic<int> large_arrays{0};
+thread_local void *last_large_array = nullptr;
+
 } // namespace
 
 void *operator new(std::size_t size) {
@@ -47,9 +51,24 @@ void operator delete(void *memory) noexcept {
 void operator delete(void *memory, std::size_t) noexcept { operator delete(memory); }
 
 // A sanitizer's versions of these do not call the ones above.
-void *operator new[](std::size_t size) { return operator new(size); }
-void operator delete[](void *memory) noexcept { operator delete(memory); }
-void operator delete[](void *memory, std::size_t) noexcept { operator delete(memory); }
+void *operator new[](std::size_t size) {
+    void *memory = operator new(size);
+    if (size >= 1 << 20) {
+        ++large_arrays;
+        last_large_array = memory;
+    }
+    return memory;
+}
+
+void operator delete[](void *memory) noexcept {
+    if (memory != nullptr && memory == last_large_array) {
+        --large_arrays;
+        last_large_array = nullptr;
+    }
+    operator delete(memory);
+}
+
+void operator delete[](void *memory, std::size_t) noexcept { operator delete[](memory); }
 
 namespace {
 
@@ -311,6 +330,32 @@ TEST(Memory, FailedMessageIsAFailedAttempt) {
     EXPECT_GE(failures_until_success([&] { broker.drain(); }), 1);
     EXPECT_EQ(broker.status("t", "n").attempts, 1);
     EXPECT_EQ(broker.drain(), 1);
+}
+
+TEST(Memory, IdleThreadsFreeTheFramesOfLargeMessages) {
+    using eventbroker::Dispatcher;
+    for (const Dispatcher dispatcher : {Dispatcher::lanes, Dispatcher::pool}) {
+        const std::string large(1 << 20, 'x');
+        const int before = large_arrays;
+        std::atomic<int> whole{0};
+        eventbroker::PubSub broker({.dispatcher = dispatcher, .max_payload = 1 << 20});
+        broker.create_topic("t");
+        for (const char *name : {"a", "b", "c"}) {
+            broker.subscribe("t", name, [&](const eventbroker::Message &message) {
+                whole += message.payload == large || message.payload == "small";
+                return true;
+            });
+        }
+        for (const std::string &payload : {large, std::string("small"), large}) {
+            broker.publish("t", payload);
+        }
+        const auto end = std::chrono::steady_clock::now() + hang_limit;
+        while ((whole < 9 || large_arrays > before) && std::chrono::steady_clock::now() < end) {
+            std::this_thread::sleep_for(1ms);
+        }
+        EXPECT_EQ(whole, 9);
+        EXPECT_EQ(large_arrays, before);
+    }
 }
 
 TEST(Memory, FailedBrokerDoesNotLeak) {

@@ -58,7 +58,8 @@ static PyObject *wait_for_room(PyObject *self, const Send *send, PyObject *timeo
     UNLOCKED_IF(get_size(&send->record) > LARGE_COPY,
                 status = library.eb_event_start_send(HANDLE(self), STRING(send->topic), RECORD(send), -1, &sender));
     if (status == EB_OK) {
-        PyObject *waited = PyObject_CallMethod(self, "_wait_for_room", "KO", (unsigned long long)sender, timeout);
+        PyObject *waited = PyObject_CallMethod(self, "_wait_for_room", "Ky#KO", (unsigned long long)HANDLE(self),
+                                               STRING(send->topic), (unsigned long long)sender, timeout);
         status = library.eb_event_sender_stop(sender, &receipt, 1);
         if (waited == NULL)
             return NULL;
@@ -95,7 +96,7 @@ static PyObject *send_payload(PyObject *self, const Call *call, PyObject *topic,
 PyObject *send_record(PyObject *self, const Call *call, Py_ssize_t names) {
     const Call options = {call->args + call->count, 0, call->keywords};
     PyObject *given[JSON + 1];
-    if (!get_arguments(&options, JSON + 1, option_names, given) || given[JSON] == Py_Ellipsis ||
+    if (closings > 0 || !get_arguments(&options, JSON + 1, option_names, given) || given[JSON] == Py_Ellipsis ||
         call->count != names + (given[JSON] == NULL))
         return call_python(self, call, "send");
     PyObject *topic = names ? call->args[0] : NULL;

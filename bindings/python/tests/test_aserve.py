@@ -318,10 +318,28 @@ def test_a_service_whose_loop_does_not_run(broker: EventBroker) -> None:
 def test_a_call_that_blocks_the_handlers_warns(broker: EventBroker) -> None:
     async def main() -> None:
         async with broker.aserve("t", "g", lambda _: None) as service:
+            broker.join("t", "other", "m")
             with pytest.raises(RuntimeWarning, match="blocks the event loop"):  # an error in tests
+                broker.wait_idle("t", "other", HANG)
+            await service.wait_idle(HANG)
+
+    run(main())
+
+
+def test_a_call_that_would_wait_for_the_handlers_raises(broker: EventBroker) -> None:
+    async def main() -> None:
+        async with broker.aserve("t", "g", lambda _: None) as service:
+            broker.publish_many("t", [(0, "c")] * 8)
+            with pytest.raises(RuntimeError, match=r"would block the event loop.*await_idle"):
                 broker.wait_idle("t", "g", HANG)
+            with pytest.raises(RuntimeError, match=r"would block the event loop.*asend"):
+                broker.send("t", "d", partition=0, timeout=HANG)
+            with pytest.raises(RuntimeError, match=r"would block the event loop.*asend"):
+                broker.send_many("t", ["d"] * 60, timeout=HANG)
             await service.wait_idle(HANG)
             broker.wait_idle("t", "g")  # need not wait
+            broker.send("t", "e", timeout=HANG)
+        assert progress(broker)[1] == 16 + 8 + 1
 
     run(main())
 

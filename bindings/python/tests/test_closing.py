@@ -4,6 +4,7 @@ import _thread
 import asyncio
 import signal
 import threading
+import time
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
@@ -275,6 +276,25 @@ def test_a_signal_handler_does_not_wait_for_ever(monkeypatch: pytest.MonkeyPatch
     service.wait(HANG)
 
 
+def test_a_service_closes_beside_a_handler_in_the_loop_that_it_blocks() -> None:
+    async def main() -> None:
+        entered, leave = asyncio.Event(), asyncio.Event()
+
+        async def wait(_: object) -> None:
+            entered.set()
+            await leave.wait()
+
+        async with open_broker() as broker, broker.aserve("a", "g", wait):
+            broker.send("a", "x")
+            await entered.wait()
+            began = time.monotonic()
+            broker.serve("b", "g", print).close()
+            leave.set()
+            assert time.monotonic() - began < 50, "the library would wait a minute"
+
+    asyncio.run(main())
+
+
 def test_a_borrower_leaves_the_services_alone() -> None:
     async def main(handle: int) -> None:
         await EventBroker.from_handle(handle).aclose()
@@ -287,14 +307,25 @@ def test_a_borrower_leaves_the_services_alone() -> None:
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("what", ["broker", "service"])
-def test_a_task_that_never_stops_sending_does_not_hold_aclose(what: str) -> None:
+@pytest.mark.parametrize(
+    ("what", "how"),
+    [("broker", "asend"), ("service", "send"), ("broker", "send_many"), ("broker", "topic")],
+)
+def test_a_task_that_never_stops_sending_does_not_hold_aclose(what: str, how: str) -> None:
     broker = open_broker()
+    sends = {
+        "send": lambda: broker.send("a", "x"),
+        "send_many": lambda: broker.send_many("a", ["x"]),
+        "topic": lambda: broker.topic("a").send("x"),
+    }
 
     async def produce() -> None:
         with suppress(ClosedError):
             while True:
-                await broker.asend("a", "x")
+                if how == "asend":
+                    await broker.asend("a", "x")
+                else:
+                    sends[how]()
                 await asyncio.sleep(0.001)
 
     async def main() -> None:

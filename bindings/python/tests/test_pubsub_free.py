@@ -3,6 +3,7 @@
 import gc
 import logging
 import sys
+import tracemalloc
 import weakref
 from typing import TYPE_CHECKING, Any
 
@@ -107,6 +108,28 @@ def test_an_async_handler_that_has_raised_is_freed(dispatcher: Any) -> None:
         del handler
         broker.publish("t", "x")
     eventually(lambda: reference() is None)
+
+
+@pytest.mark.parametrize("lanes", [8, 40], ids=["few", "crowd"])
+def test_an_idle_lane_frees_the_buffer_of_a_large_message(lanes: int) -> None:
+    sizes = []
+
+    def note(message: Message) -> bool:
+        sizes.append(len(message.payload))
+        return True
+
+    with PubSub(dispatcher="lanes", max_payload=2**20) as broker:
+        broker.create_topic("t")
+        for lane in range(lanes):
+            broker.subscribe("t", str(lane), note)
+        tracemalloc.start()
+        try:
+            broker.publish("t", "x" * 2**20)
+            broker.wait_idle(HANG)
+            eventually(lambda: tracemalloc.get_traced_memory()[0] < 4 * 2**20)
+        finally:
+            tracemalloc.stop()
+    assert sizes == [2**20] * lanes
 
 
 @pytest.mark.slow

@@ -57,6 +57,24 @@ cases:
       - {call: [handled, last], returns: [[0, 0, d, 1], [0, 1, d, 1]]}
       - {call: [log, 0], returns: []}
 
+  - id: close-of-a-service-waits-for-a-slow-earlier-stage
+    spec: [SV-41]
+    why: blocks and destructors close the last stage first, and the first stage needs more than a second
+    needs: [close_warning]
+    new: [1]
+    steps:
+      - {call: [create, t, 1], returns: true}
+      - {call: [create, u, 1], returns: true}
+      - {call: [serve, first, t, g, [{do: [[gate, x], [send, u, b, {time: 5}]]}]], returns: null}
+      - {call: [serve, last, u, g, []], returns: null}
+      - {call: [publish, t, 0, a], returns: 0}
+      - {call: [reached, x, 1], returns: null}
+      - {call: [start, [note, end, [close_service, last]]], returns: null}
+      - {call: [service_wait, last, 1200], raises: timed_out}
+      - {call: [open, x], returns: null}
+      - {call: [notes, end, 1], returns: [[close_service, null]]}
+      - {call: [handled, last], returns: [[0, 0, b, 1]]}
+
   - id: close-waits-for-a-handler-that-feeds-its-own-topic
     spec: [SV-41]
     why: seven handlers wait 200 ms each, which is longer than the records of other senders would get

@@ -29,18 +29,24 @@ class Inside {
     ~Inside() { --handlers_entered; }
 };
 
-/// A buffer for any delivery. The system provides memory only for the part that is used.
+/// A buffer for a delivery. It is small unless it was enlarged, so that an idle thread keeps little memory.
 class DeliveryFrame {
   public:
-    [[nodiscard]] eb_pubsub_delivery *data() noexcept { return units_.get(); }
-    [[nodiscard]] static constexpr std::int64_t size() noexcept { return units * sizeof(eb_pubsub_delivery); }
+    [[nodiscard]] eb_pubsub_delivery *data() const noexcept { return (large_ ? large_ : small_).get(); }
+    [[nodiscard]] std::int64_t size() const noexcept {
+        return static_cast<std::int64_t>((large_ ? large_units : small_units) * sizeof(eb_pubsub_delivery));
+    }
 
-    const eb_pubsub_delivery *operator->() const noexcept { return units_.get(); }
+    const eb_pubsub_delivery *operator->() const noexcept { return data(); }
+
+    /// Makes room for any delivery. The system provides memory only for the part that is used.
+    void enlarge() { large_.reset(new eb_pubsub_delivery[large_units]); }
+    void shrink() noexcept { large_.reset(); }
 
     /// Overwrites the message, so that its strings can keep their memory.
     void read(Message &message) const {
-        const auto &delivery = units_[0];
-        const char *topic = reinterpret_cast<const char *>(&units_[1]);
+        const auto &delivery = *data();
+        const char *topic = reinterpret_cast<const char *>(data() + 1);
         const auto topic_size = static_cast<std::size_t>(delivery.topic_len);
         message.topic.assign(topic, topic_size);
         message.offset = delivery.offset;
@@ -49,10 +55,12 @@ class DeliveryFrame {
     }
 
   private:
-    static constexpr std::size_t units =
+    static constexpr std::size_t small_units = 32768 / sizeof(eb_pubsub_delivery);
+    static constexpr std::size_t large_units =
         (EB_PUBSUB_MAX_IDENTIFIER + EB_PUBSUB_MAX_PAYLOAD) / sizeof(eb_pubsub_delivery) + 2;
 
-    std::unique_ptr<eb_pubsub_delivery[]> units_{new eb_pubsub_delivery[units]}; // make_unique would clear it
+    std::unique_ptr<eb_pubsub_delivery[]> small_{new eb_pubsub_delivery[small_units]}; // make_unique would clear it
+    std::unique_ptr<eb_pubsub_delivery[]> large_;
 };
 
 /// Calls the subscriber's filter and handler, and returns the outcome. Destroying the last reference to the
@@ -86,7 +94,7 @@ struct Settled {
 
 inline Settled settle(DeliveryFrame &frame, std::int64_t outcome, Text text) noexcept {
     if (outcome == EB_PUBSUB_CONFIRMED) {
-        const std::int64_t status = eb_pubsub_confirm(frame->token, frame.data(), DeliveryFrame::size());
+        const std::int64_t status = eb_pubsub_confirm(frame->token, frame.data(), frame.size());
         return {status >= 0, status};
     }
     return {false, eb_pubsub_settle(frame->token, outcome, text.data(), text.size())};
@@ -129,9 +137,7 @@ class Walk {
     explicit operator bool() const noexcept { return walk_ != 0; }
 
     /// Takes the next delivery and returns the result of eb_pubsub_next.
-    std::int64_t next(DeliveryFrame &frame) noexcept {
-        return eb_pubsub_next(walk_, frame.data(), DeliveryFrame::size());
-    }
+    std::int64_t next(DeliveryFrame &frame) noexcept { return eb_pubsub_next(walk_, frame.data(), frame.size()); }
 
   private:
     std::uint64_t walk_;
@@ -167,6 +173,7 @@ inline bool is_file_error(std::int64_t status) noexcept {
 template <typename Release>
 std::int64_t drain(Walk &walk, Handlers &handlers, Release release_ended) {
     DeliveryFrame frame;
+    frame.enlarge();
     LastSubscriber last;
     Message message{}; // for all deliveries, which saves an allocation for each
     std::int64_t confirmed = 0;

@@ -10,10 +10,13 @@
 #include <eventbroker/threads.hpp>
 
 #include <atomic>
+#include <chrono>
 #include <cstdint>
 #include <exception>
 #include <memory>
 #include <mutex>
+#include <new>
+#include <thread>
 #include <utility>
 
 namespace eventbroker {
@@ -215,8 +218,7 @@ class Host : public std::enable_shared_from_this<Host> {
     bool serve(Threads::Thread &thread, Workspace &workspace, const std::shared_ptr<Worker> &worker) {
         DeliveryFrame &frame = workspace.frame;
         if (!workspace.settled.has_next()) {
-            const std::int64_t taken =
-                eb_pubsub_wait(worker->handle, EB_PUBSUB_MAX_TIMEOUT, frame.data(), DeliveryFrame::size());
+            const std::int64_t taken = take(*worker, frame);
             if (taken != 1) {
                 const Inside inside; // a handler may own the PubSub, whose destructor must not wait for this thread
                 release_ended();
@@ -235,6 +237,22 @@ class Host : public std::enable_shared_from_this<Host> {
             return call_subscriber(lanes_ ? worker->subscriber.lock() : handlers_.find(frame->cookie), frame, message);
         });
         return workspace.settled.status != 0 || replaces_missing();
+    }
+
+    /// Returns the result of eb_pubsub_wait. It never sleeps with an enlarged frame.
+    static std::int64_t take(const Worker &worker, DeliveryFrame &frame) {
+        frame.shrink();
+        const std::int64_t taken = eb_pubsub_wait(worker.handle, EB_PUBSUB_MAX_TIMEOUT, frame.data(), frame.size());
+        if (taken != EB_BUFFER_TOO_SMALL) {
+            return taken;
+        }
+        try {
+            frame.enlarge();
+        } catch (const std::bad_alloc &) { // the message waits until there is memory
+            std::this_thread::sleep_for(std::chrono::milliseconds(100));
+            return 0;
+        }
+        return eb_pubsub_wait(worker.handle, 0, frame.data(), frame.size());
     }
 
     /// Resets Thread::calling when the handler has returned.

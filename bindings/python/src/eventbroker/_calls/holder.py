@@ -11,6 +11,7 @@ from contextlib import contextmanager
 from typing import TYPE_CHECKING
 
 from eventbroker._native import abi
+from eventbroker._native.accelerate import accelerator
 from eventbroker._native.greenlets import find_greenlet_package
 
 from . import coroutines
@@ -43,10 +44,17 @@ def closing_on_this_thread() -> Iterator[None]:
     """Mark the thread that begins a closing."""
     thread = threading.get_ident()
     closers.append(thread)
+    _count(1)
     try:
         yield
     finally:
         closers.remove(thread)
+        _count(-1)
+
+
+def _count(change: int) -> None:
+    if accelerator is not None:  # it leaves the sends to Python meanwhile
+        accelerator.count_closings(change)
 
 
 def would_prolong_closing() -> bool:

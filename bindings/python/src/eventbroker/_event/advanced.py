@@ -19,11 +19,13 @@ from eventbroker._calls.buffer import (
     read_failures,
 )
 from eventbroker._calls.loop_guard import LoopGuard, in_loops
+from eventbroker._calls.user_loop import blocking_error
 from eventbroker._calls.wait import call_and_wait, get_slice
 from eventbroker._native import abi
 from eventbroker._native.constants import EVENT_MAX_PAYLOAD, TIMED_OUT
 from eventbroker._native.ffi import check
 from eventbroker._native.structs import EventRules
+from eventbroker._service.task_service import list_blocked
 from eventbroker._values.argument import (
     Duration,
     Time,
@@ -629,11 +631,13 @@ class AdvancedEventBroker(SpecifiedEventBroker[Payload]):
             ValueError: the topic or the group does not exist, or timeout is out of range.
         """
         names = self._encode(topic, group)
+        forms = ("wait_idle", "await await_idle()")
+        is_blocking = any(one._member._group == group for one in list_blocked(self._handle, topic))
+        if is_blocking and timeout != 0 and abi.event_wait_idle(*names, 0) == TIMED_OUT:
+            raise blocking_error(*forms)
         wait = call_and_wait
         if in_loops and timeout != 0:
-            wait = LoopGuard.of_broker(
-                "wait_idle", "await await_idle()", self._handle
-            ).call_and_wait
+            wait = LoopGuard.of_broker(*forms, self._handle).call_and_wait
         check(wait(abi.event_wait_idle, names, timeout, TIMED_OUT))
 
     async def await_idle(self, topic: str, group: str, timeout: Duration | None = 10.0) -> None:

@@ -19,6 +19,7 @@ from eventbroker._calls.buffer import (
     read_broker_records,
     read_consumer_records,
 )
+from eventbroker._calls.holder import closers
 from eventbroker._calls.poller import Poller
 from eventbroker._calls.sleep import sleep_until_ready
 from eventbroker._calls.wait import call_and_wait, get_slice, slices, this_thread, to_deadline
@@ -187,7 +188,7 @@ class Topic(Child[Payload]):
             payload = write_json(payload, json, self._binary)
         record = (self._name, payload, key, headers, time, partition, delay, not_before)
         broker = self._broker
-        if sent := try_send(broker, record, timeout, id, latest, NO_WAIT):
+        if not closers and (sent := try_send(broker, record, timeout, id, latest, NO_WAIT)):
             return sent
         return broker._sending(record, id, latest).send(timeout)
 

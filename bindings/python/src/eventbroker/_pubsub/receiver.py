@@ -39,6 +39,7 @@ _HAS_NEXT = 2  # a result of pubsub_confirm
 _CROWD = 32  # subscriptions
 _HEAD_SIZE = PUBSUB_DELIVERY_LAYOUT.size
 _FIRST_TEXT_SIZE = 1280  # bytes for a topic and a payload; the buffer grows if they need more
+_IDLE_SIZE = 32768  # a thread frees a larger buffer before it waits
 _read_head = PUBSUB_DELIVERY_LAYOUT.unpack_from
 _new_tuple = tuple.__new__
 
@@ -63,6 +64,8 @@ class Receiver:
 
     def receive(self) -> int:
         """Receive a delivery. Return 1, or the library's status."""
+        if len(self._buffer) > _IDLE_SIZE:
+            self._allocate(_HEAD_SIZE + _FIRST_TEXT_SIZE)
         while (status := self._receive(self._buffer, len(self._buffer))) == BUFFER_TOO_SMALL:
             self._allocate(abi.needed())
         return status
@@ -89,7 +92,8 @@ class Receiver:
             result = (0, self._caller.settle(self.token.value, NOT_CALLED))
         elif handlers.is_in_memory and accelerator is not None:
             del handlers
-            place = (addressof(self._buffer), len(self._buffer), is_crowded, lane)
+            size = len(self._buffer)
+            place = (addressof(self._buffer), size, is_crowded, lane if size <= _IDLE_SIZE else 0)
             result = accelerator.pubsub_deliver(reference, self._caller, Message, *place)
         else:
             result = self._deliver(handlers, is_crowded)
