@@ -258,10 +258,11 @@ func TestStop_EndsAStalledWaitOnAPool(t *testing.T) {
 func TestStop_LeavesAnUnknownSendTheRoomThatWillCome(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := openPipeline(t, "memory:", "memory:")
+		must(p.mails.DeleteGroup("mails", "mail")) // by key, the window would make room at once
 		s := must(p.mails.Serve("mails", "mail", func(context.Context, *event.HeldRecord) error {
 			time.Sleep(time.Minute)
 			return nil
-		}, event.ServeOptions{}))
+		}, event.ServeOptions{Order: event.ByPartition}))
 		synctest.Wait()
 		var sender sync.WaitGroup
 		sender.Go(func() { assert.NoError(t, p.sendMail(t.Context(), nil)) })

@@ -115,6 +115,17 @@ func TestClose_FollowsAChainOfHandlers_PS22(t *testing.T) {
 	}
 }
 
+func TestClose_LogsALongWait_PS22(t *testing.T) {
+	withEachDispatcher(t, func(t *testing.T, o Options) {
+		b := openWithTopics(t, o)
+		log := captureLog(t, b)
+		subscribeChain(t, b, []string{"t"}, 100, func() { time.Sleep(300 * time.Millisecond) })
+		publish(t, b, "x")
+		require.NoError(t, b.Close())
+		assert.Equal(t, []string{`level=WARN msg="close waits for a topic" topic=t`}, log.take())
+	})
+}
+
 // Without a clock, a handler often publishes and returns between two polls of the closing.
 func TestClose_FollowsAQuickChain_PS22(t *testing.T) {
 	for _, o := range dispatchers {

@@ -7,11 +7,9 @@ import (
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/holder"
+	"github.com/eventbroker/eventbroker/broker/internal/grace"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
-
-// quietClosing is how long a closing waits before it logs for what.
-const quietClosing = 10 * time.Second
 
 // A Closing ends services without dropping their work (SV-41). In memory, their records would be lost, so it first lets
 // them handle what can run now. Then it stops them together, and waits for their handlers.
@@ -45,7 +43,7 @@ func (c Closing) Wait(ctx context.Context, limited bool, closer holder.Thread) {
 		s.state.signalClose()
 	}
 	go endStrays(ctx, c.services...)
-	defer time.AfterFunc(quietClosing, c.logWait).Stop()
+	defer time.AfterFunc(grace.Silence, c.logWait).Stop()
 	c.finishWork(ctx, closer)
 	for _, s := range c.services {
 		s.StopBy(c.caller, limited)

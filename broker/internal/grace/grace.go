@@ -10,6 +10,9 @@ import "time"
 // Least is the shortest time that other work gets.
 const Least = time.Second
 
+// Silence is how long a closing waits before it logs for what, because the owed work may never end.
+const Silence = 10 * time.Second
+
 const (
 	shortestPoll = 100 * time.Microsecond
 	longestPoll  = time.Second

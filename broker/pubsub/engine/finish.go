@@ -2,12 +2,14 @@ package engine
 
 import (
 	"context"
+	"log/slog"
 	"sync"
 	"sync/atomic"
 	"time"
 
 	"github.com/eventbroker/eventbroker/broker/holder"
 	"github.com/eventbroker/eventbroker/broker/internal/grace"
+	"github.com/eventbroker/eventbroker/broker/notice"
 )
 
 // A finish is the first step of closing: the handlers get the messages that would otherwise be lost (PS-22). It waits
@@ -50,11 +52,25 @@ func (e *Engine) Finish(ctx context.Context, isInHandler bool) (*Walk, error) {
 }
 
 func (e *Engine) beginFinish() *finish {
-	if e.finish.Load() == nil {
-		e.finish.CompareAndSwap(nil, &finish{closer: holder.Current(), clock: grace.Start()})
+	if e.finish.Load() == nil && e.finish.CompareAndSwap(nil, &finish{closer: holder.Current(), clock: grace.Start()}) {
 		e.signalFinish()
+		timer := time.AfterFunc(grace.Silence, e.logFinish)
+		context.AfterFunc(e.open, func() { timer.Stop() })
 	}
 	return e.finish.Load()
+}
+
+// logFinish names the first topic for which the finish waits.
+func (e *Engine) logFinish() {
+	var entry *notice.Entry
+	for c := range e.unsettledCursors() {
+		if c.running != nil || (c.hasMessage() && c.isOwed()) {
+			topic := []slog.Attr{slog.String("topic", c.topic.name)}
+			entry = &notice.Entry{Level: slog.LevelWarn, Message: "close waits for a topic", Attributes: topic}
+			break
+		}
+	}
+	entry.Log()
 }
 
 // step returns the next walk, or reports whether the finish must wait.
