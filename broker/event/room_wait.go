@@ -41,30 +41,7 @@ func (t *Topic) watchWait(ctx context.Context, s queuedSender, timeout time.Dura
 	// The C interface reuses the memory of the name.
 	w := &roomWait{queuedSender: s, broker: t.broker, topic: strings.Clone(t.name)}
 	w.follow(holder.Of(ctx), holder.In(ctx)...)
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	if len(w.holds) == 0 {
-		w.cleanUps = append(w.cleanUps, w.describe().BeginStray(w.endStray))
-	}
 	return w
-}
-
-func (w *roomWait) describe() *service.RoomWait {
-	wait := &service.RoomWait{Topic: w.topic, Broker: serviceBroker{w.broker}, Done: w.Done()}
-	if w.broker.remote != nil {
-		wait.HomeID = w.broker.remote.HomeID()
-	}
-	return wait
-}
-
-// endStray ends the wait, unless a binding has named its handler meanwhile.
-func (w *roomWait) endStray() {
-	w.mu.Lock()
-	isStray := len(w.holds) == 0
-	w.mu.Unlock()
-	if isStray {
-		w.stop(true, nil)
-	}
 }
 
 // follow makes a stop end the wait if the thread runs a handler, or if the send belongs to other handlers.
@@ -81,7 +58,10 @@ func (w *roomWait) follow(thread holder.Thread, others ...holder.Hold) {
 		return
 	}
 	w.holds = append(w.holds, holds...)
-	wait := w.describe()
+	wait := &service.RoomWait{Topic: w.topic, Broker: serviceBroker{w.broker}, Done: w.Done()}
+	if w.broker.remote != nil {
+		wait.HomeID = w.broker.remote.HomeID()
+	}
 	w.cleanUps = append(w.cleanUps, wait.Begin(thread))
 	for _, h := range holds {
 		forget := context.AfterFunc(h.Stopping, w.cutShort)
@@ -134,12 +114,8 @@ func (w *roomWait) stop(isCutShort bool, giveBackStalled func()) {
 		if giveBackStalled != nil {
 			giveBackStalled()
 		}
-		how := "and has given back the handler's record"
-		if len(w.holds) == 0 {
-			how = "because nobody makes room, and a handler may be waiting for this send"
-		}
 		if errors.Is(w.err, broker.ErrFull) {
-			w.err = fmt.Errorf("%w; a stop has ended the wait, %s", w.err, how)
+			w.err = fmt.Errorf("%w; a stop has ended the wait, and has given back the handler's record", w.err)
 		}
 	}
 }

@@ -212,65 +212,6 @@ func TestStop_EndsTheWaitsOfOtherCodeOfTheService(t *testing.T) {
 	}
 }
 
-// These sends have neither the goroutine nor the context of their handlers.
-func TestStop_EndsAStalledWaitOnAPool(t *testing.T) {
-	for name, stop := range map[string]func(*event.Service){
-		"stop":  func(s *event.Service) { s.Stop(context.Background()) },
-		"close": func(s *event.Service) { _ = s.Close() },
-	} {
-		t.Run(name, func(t *testing.T) {
-			synctest.Test(t, func(t *testing.T) {
-				b := openPipeline(t, "memory:", "memory:").mails
-				p := &pipeline{mails: b}
-				must(b.Create("orders", 1))
-				must(b.SendMany(t.Context(), "orders", make([]event.ProducerRecord, 3), event.SendManyOptions{}))
-				earlier := must(b.StartSend("mails", "", event.SendOptions{}, event.Forever))
-				defer func() { _, _ = earlier.Stop() }()
-				time.Sleep(time.Second)
-
-				pool := make(chan struct{}, 1)
-				s := must(b.Serve("orders", "billing", func(ctx context.Context, r *event.HeldRecord) error {
-					result := make(chan error)
-					go func() {
-						pool <- struct{}{}
-						defer func() { <-pool }()
-						result <- p.sendMail(ctx, r)
-					}()
-					err := <-result
-					assert.ErrorIs(t, err, broker.ErrFull)
-					assert.ErrorContains(t, err, "a handler may be waiting for this send")
-					return err
-				}, event.ServeOptions{Workers: 3}))
-				time.Sleep(time.Hour)
-				began := time.Now()
-				stop(s)
-				assert.InDelta(t, 13, time.Since(began).Seconds(), 7)
-				assert.Equal(t, 3, must(b.Inspect("orders")).Groups[0].Lag)
-				assert.Equal(t, pipelineWorkers, must(b.Inspect("mails")).Retained)
-				limited, cancel := context.WithTimeout(t.Context(), time.Minute)
-				defer cancel()
-				assert.ErrorIs(t, earlier.Wait(limited), context.DeadlineExceeded, "it is older than the handlers")
-			})
-		})
-	}
-}
-
-func TestStop_LeavesAnUnknownSendTheRoomThatWillCome(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		p := openPipeline(t, "memory:", "memory:")
-		must(p.mails.DeleteGroup("mails", "mail")) // by key, the window would make room at once
-		s := must(p.mails.Serve("mails", "mail", func(context.Context, *event.HeldRecord) error {
-			time.Sleep(time.Minute)
-			return nil
-		}, event.ServeOptions{Order: event.ByPartition}))
-		synctest.Wait()
-		var sender sync.WaitGroup
-		sender.Go(func() { assert.NoError(t, p.sendMail(t.Context(), nil)) })
-		require.NoError(t, s.Close())
-		sender.Wait()
-	})
-}
-
 func succeeds(context.Context, *event.HeldRecord) error { return nil }
 
 func TestDrainAndClose_GiveUpIfNobodyMakesRoom(t *testing.T) {

@@ -37,12 +37,10 @@ func (c Closing) IsEmpty() bool { return len(c.services) == 0 }
 // Wait does the closing. If the caller would wait for itself, it only stops the services. ctx ends the wait as in
 // [Service.StopAndWait], and the services then stop. closer is the thread of the system that has begun the closing.
 func (c Closing) Wait(ctx context.Context, limited bool, closer holder.Thread) {
-	ctx, cancel := context.WithCancel(remote.WithWaiting(ctx))
-	defer cancel()
+	ctx = remote.WithWaiting(ctx)
 	for _, s := range c.services {
 		s.state.signalClose()
 	}
-	go endStrays(ctx, c.services...)
 	defer time.AfterFunc(grace.Silence, c.logWait).Stop()
 	c.finishWork(ctx, closer)
 	for _, s := range c.services {

@@ -34,7 +34,7 @@ type Slowest struct {
 	Retries  bool // a member will take a record that has failed
 }
 
-// A RoomWait is the wait of a send for room.
+// A RoomWait is the wait of a handler's send for room.
 type RoomWait struct {
 	Topic  string
 	Broker Broker
@@ -66,60 +66,6 @@ func (w *RoomWait) Begin(thread holder.Thread) (end func()) {
 			resume()
 		}
 	}
-}
-
-// A stray is a wait for room that belongs to no known handler. But a handler may wait for it, for example on a pool.
-type stray struct {
-	began time.Time
-	end   func()
-}
-
-// strays has those of the process: *RoomWait => stray.
-var strays sync.Map
-
-// BeginStray lets a stop or a closing call end if the wait may hold it up for ever, until the caller calls forget.
-func (w *RoomWait) BeginStray(end func()) (forget func()) {
-	strays.Store(w, stray{time.Now(), end})
-	return func() { strays.Delete(w) }
-}
-
-// endStrays ends the stalled strays that a running handler of the services may have started, until ctx ends. It counts
-// the checks by topic, because the next task of a pool would otherwise cost as many again.
-func endStrays(ctx context.Context, services ...*Service) {
-	var checks map[RoomWait]int
-	for sleep(ctx, stallInterval) {
-		earlier := checks
-		checks = map[RoomWait]int{}
-		for key, value := range strays.Range {
-			w, found := key.(*RoomWait), value.(stray)
-			if !slices.ContainsFunc(services, func(s *Service) bool { return s.mayHaveStarted(w, found.began) }) {
-				continue
-			}
-			topic := RoomWait{Topic: w.Topic, Broker: w.Broker}
-			if _, isChecked := checks[topic]; !isChecked {
-				checks[topic] = 0
-				if !new(stallWatch).getsRoom(w, nil) {
-					checks[topic] = earlier[topic] + 1
-				}
-			}
-			if checks[topic] >= stallChecks {
-				found.end()
-			}
-		}
-	}
-}
-
-// mayHaveStarted reports whether a handler that was running when the wait began still runs. Another broker in memory
-// does not count, because it may belong to another test, with a clock of its own.
-func (s *Service) mayHaveStarted(w *RoomWait, began time.Time) bool {
-	if w.Broker != s.group.Broker && (w.HomeID == 0 || s.group.HomeID == 0) {
-		return false
-	}
-	s.state.mu.Lock()
-	defer s.state.mu.Unlock()
-	return slices.ContainsFunc(s.state.holdings.held, func(d *Delivery) bool {
-		return d.head().began <= began.Sub(s.state.began)
-	})
 }
 
 // AwaitStall returns true when the wait is stalled, and false if it ends first. The records of the thread closer make
