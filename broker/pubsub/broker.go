@@ -236,7 +236,7 @@ func (b *Broker) subscribe(topic, name string, s *subscriber, o engine.Subscribe
 // Unsubscribe removes a subscription and returns true, or returns false if it
 // does not exist. It deletes the offset and the dead letters of the
 // subscription, but a group keeps its own. If a call of the handler is in
-// progress, its context is canceled; no handler begins after that. A warning counts the
+// progress, its context is canceled; no delivery starts after that. A warning counts the
 // messages and dead letters that the subscription loses.
 //
 // It fails with [broker.ErrInvalidArgument] if a name is malformed, and with

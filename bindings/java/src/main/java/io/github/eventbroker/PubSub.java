@@ -173,7 +173,7 @@ public final class PubSub implements AutoCloseable {
 
     /**
      * Removes a subscription with its offset and its dead letters, or returns false if it does not exist. A group keeps
-     * its offset and dead letters. A running handler continues to its end, and no handler begins after that.
+     * its offset and dead letters. A running handler continues to its end, and no delivery starts after that.
      */
     public boolean unsubscribe(String topic, String name) {
         boolean removed = handle.call(c -> c.pubsubUnsubscribe(topic, name) == 1);
