@@ -59,7 +59,7 @@ var (
 	seekRevokes = quote("a seek revokes", "history.md",
 		"A seek takes the records from running handlers")
 	seekFailsOnlyToSave = quote("a seek fails only to save a record", "history.md",
-		"`seek_to` refuses to go back if the topic has given up a record in")
+		"`seek_to` refuses to go back if an unsettled record is left only in")
 	deadLettersStay = quote("dead letters stay", "reference.md",
 		"Dead letters stay as they are.")
 )
