@@ -303,6 +303,82 @@ func TestClose_OfAServiceWaitsAMinuteForABlockedOne(t *testing.T) {
 	})
 }
 
+func TestClose_OfAServiceDoesNotFollowAnUnrelatedCycle(t *testing.T) {
+	for _, cycle := range [][]string{{"a"}, {"a", "c"}} {
+		withEachOrder(t, func(t *testing.T, r *closingRig) {
+			must(r.Create("c", 1))
+			began := time.Now()
+			for i, topic := range cycle {
+				must(r.Serve(topic, "g", func(context.Context, *event.HeldRecord) error {
+					if time.Sleep(time.Second); time.Since(began) > 3*time.Minute {
+						return nil
+					}
+					return r.send(cycle[(i+1)%len(cycle)], 1)
+				}, event.ServeOptions{Order: r.order}))
+			}
+			require.NoError(t, r.send("a", 1))
+			require.NoError(t, r.serve("b", succeed).Close())
+			assert.Less(t, time.Since(began), 2*time.Minute)
+		})
+	}
+}
+
+func TestClose_OfAServiceFollowsACycleThatFeedsIt(t *testing.T) {
+	withEachOrder(t, func(t *testing.T, r *closingRig) {
+		first := must(r.Serve("a", "g", func(_ context.Context, record *event.HeldRecord) error {
+			if time.Sleep(20 * time.Second); record.Offset == 30 {
+				return nil
+			}
+			return errors.Join(r.send("a", 1), r.send("b", 1))
+		}, event.ServeOptions{Order: r.order}))
+		last := must(r.Serve("b", "g", succeeds, event.ServeOptions{Order: r.order}))
+		require.NoError(t, r.send("a", 1))
+		require.NoError(t, errors.Join(last.Close(), first.Close()))
+		assert.EqualValues(t, 30, must(r.Inspect("b")).Groups[0].Acknowledged)
+	})
+}
+
+func TestClose_OfAServiceFollowsASlowMiddleStage(t *testing.T) {
+	withEachOrder(t, func(t *testing.T, r *closingRig) {
+		must(r.Create("c", 1))
+		o := event.ServeOptions{Order: r.order}
+		first := must(r.Serve("a", "g", func(context.Context, *event.HeldRecord) error {
+			time.Sleep(time.Second)
+			return r.send("c", 10)
+		}, o))
+		middle := must(r.Serve("c", "g", func(_ context.Context, record *event.HeldRecord) error {
+			time.Sleep(20 * time.Second)
+			return r.send("b", int(record.Offset/9)) // only for the last record
+		}, o))
+		last := must(r.Serve("b", "g", succeeds, o))
+		require.NoError(t, r.send("a", 1))
+		require.NoError(t, errors.Join(last.Close(), middle.Close(), first.Close()))
+		assert.EqualValues(t, 1, must(r.Inspect("b")).Groups[0].Acknowledged)
+	})
+}
+
+func TestClose_InTwoHandlersDoesNotWaitForTheOther(t *testing.T) {
+	withEachOrder(t, func(t *testing.T, r *closingRig) {
+		var both sync.WaitGroup
+		both.Add(2)
+		for _, group := range []string{"g", "h"} {
+			own := must(r.Serve("b", group, succeeds, event.ServeOptions{Order: r.order}))
+			must(r.Serve("a", group, func(context.Context, *event.HeldRecord) error {
+				both.Done()
+				both.Wait()
+				return own.Close()
+			}, event.ServeOptions{Order: r.order}))
+		}
+		require.NoError(t, r.send("a", 1))
+		began := time.Now()
+		both.Wait()
+		for _, group := range []string{"g", "h"} {
+			require.NoError(t, r.WaitIdle(t.Context(), "a", group))
+		}
+		assert.Less(t, time.Since(began), time.Second)
+	})
+}
+
 func TestClose_OfAServiceWaitsASecondForTheNewRecordsOfOthers(t *testing.T) {
 	withEachOrder(t, func(t *testing.T, r *closingRig) {
 		must(r.Serve("a", "g", func(context.Context, *event.HeldRecord) error {

@@ -1,6 +1,7 @@
 package service
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"sync"
@@ -20,6 +21,7 @@ import (
 type lastWork struct {
 	services []*Service
 	closer   holder.Thread
+	caller   *Service // whose handler or callback closes, or nil
 
 	// all also has the broker's other services, because they may be earlier stages of a pipeline. But an unrelated
 	// handler may wait for the closer, so their work counts only while the owed work moves.
@@ -31,6 +33,7 @@ type lastWork struct {
 	cutOffs map[string]*cutOff    // by topic
 	seen    map[groupOffset]int64 // the first delivery that the closing has seen of each record
 	movedAt time.Time             // when an owed handler was last seen to begin or to send
+	depths  map[string]int        // by topic: the longest chain of owed handlers that has sent to it
 }
 
 type cutOff struct {
@@ -50,11 +53,13 @@ func newLastWork(c Closing, closer holder.Thread) *lastWork {
 	return &lastWork{
 		services: c.services,
 		closer:   closer,
+		caller:   c.caller.Service,
 		all:      all,
 		stalls:   stallWatch{services: all, caller: c.caller.Thread},
 		cutOffs:  map[string]*cutOff{},
 		seen:     map[groupOffset]int64{},
 		movedAt:  time.Now(),
+		depths:   map[string]int{},
 	}
 }
 
@@ -92,6 +97,21 @@ func (w *lastWork) readMovedAt() time.Time {
 	return w.movedAt
 }
 
+// noteMove notes owed work in the topic. A chain with more handlers than there are services has a cycle, which may
+// never end. So it counts only where it reaches the closing. The caller holds the lock.
+func (w *lastWork) noteMove(topic string) {
+	serves := func(s *Service) bool { return s.group.Topic == topic }
+	if w.depths[topic] < len(w.all) || slices.ContainsFunc(w.services, serves) {
+		w.movedAt = time.Now()
+	}
+}
+
+// waitsForCaller reports whether a handler of another service closes, too, and so waits for the caller's handler.
+func (w *lastWork) waitsForCaller(s *Service) bool {
+	return w.caller != nil && !slices.Contains(w.services, s) &&
+		slices.ContainsFunc(closings.read(), func(other *lastWork) bool { return other.caller == s })
+}
+
 // look reports whether a service has work, and whether any of that is owed. It also returns the ends of all partitions.
 func (w *lastWork) look(horizon time.Duration) (hasWork, isOwed bool, ends []int64) {
 	for _, s := range w.all {
@@ -116,9 +136,9 @@ func (w *lastWork) look(horizon time.Duration) (hasWork, isOwed bool, ends []int
 }
 
 // runnable is [Member.Runnable], with the records of all handlers that are not stalled. It returns nothing for
-// a service that has stopped.
+// a service that has stopped, or that waits for the caller.
 func (w *lastWork) runnable(s *Service, horizon time.Duration) (records []Record, ends []int64) {
-	if s.state.isStopping() {
+	if s.state.isStopping() || w.waitsForCaller(s) {
 		return nil, nil
 	}
 	var held []Record // a handler may have settled its record, and still send
@@ -149,7 +169,7 @@ func (w *lastWork) owes(s *Service, r *Record) bool {
 	if !wasSeen && r.Delivery != 0 {
 		w.seen[at] = r.Delivery
 		if isOwed {
-			w.movedAt = time.Now()
+			w.noteMove(s.group.Topic)
 		}
 	}
 	return isOwed
@@ -179,10 +199,11 @@ func (w *lastWork) noteSend(ctx context.Context, b any, topic string) {
 	if i < 0 || hasCutOff {
 		return
 	}
-	if w.isOwedHandler(holder.Of(ctx)) {
+	if from, isOwed := w.findOwedHandler(holder.Of(ctx)); isOwed {
 		w.mu.Lock()
 		defer w.mu.Unlock()
-		w.movedAt = time.Now()
+		w.depths[topic] = max(w.depths[topic], w.depths[cmp.Or(from, topic)]+1) // an unknown handler may feed itself
+		w.noteMove(topic)
 		return
 	}
 	if _, ends := w.all[i].member.Runnable(0); ends != nil {
@@ -192,10 +213,13 @@ func (w *lastWork) noteSend(ctx context.Context, b any, topic string) {
 	}
 }
 
-// isOwedHandler reports whether the thread runs the handler of an owed record. The closer's thread can only send if it
-// runs an event loop. Its tasks cannot be told apart here, and some of them are handlers.
-func (w *lastWork) isOwedHandler(thread holder.Thread) bool {
-	return thread == w.closer || slices.ContainsFunc(w.all, func(s *Service) bool {
+// findOwedHandler returns the topic of the owed record whose handler the thread runs. The closer's thread can only send
+// if it runs an event loop. Its tasks cannot be told apart here, and some of them are handlers, so its topic is empty.
+func (w *lastWork) findOwedHandler(thread holder.Thread) (topic string, isFound bool) {
+	if thread == w.closer {
+		return "", true
+	}
+	i := slices.IndexFunc(w.all, func(s *Service) bool {
 		held := s.heldBy(thread)
 		if len(held) == 0 {
 			return false
@@ -204,4 +228,8 @@ func (w *lastWork) isOwedHandler(thread holder.Thread) bool {
 		defer w.mu.Unlock()
 		return slices.ContainsFunc(held, func(d *Delivery) bool { return w.owes(s, &d.Record) })
 	})
+	if i < 0 {
+		return "", false
+	}
+	return w.all[i].group.Topic, true
 }
