@@ -67,7 +67,7 @@ class Receiver:
         if len(self._buffer) > _IDLE_SIZE:
             self._allocate(_HEAD_SIZE + _FIRST_TEXT_SIZE)
         while (status := self._receive(self._buffer, len(self._buffer))) == BUFFER_TOO_SMALL:
-            self._allocate(abi.needed())
+            self._allocate(abi.needed() | 4095)  # because ctypes is slow to make a type for a size
         return status
 
     @property
