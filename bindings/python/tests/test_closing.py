@@ -276,7 +276,8 @@ def test_a_signal_handler_does_not_wait_for_ever(monkeypatch: pytest.MonkeyPatch
     service.wait(HANG)
 
 
-def test_a_service_closes_beside_a_handler_in_the_loop_that_it_blocks() -> None:
+@pytest.mark.parametrize("form", ["aserve", "serve"])
+def test_a_service_closes_beside_a_handler_in_the_loop_that_it_blocks(form: str) -> None:
     async def main() -> None:
         entered, leave = asyncio.Event(), asyncio.Event()
 
@@ -284,7 +285,7 @@ def test_a_service_closes_beside_a_handler_in_the_loop_that_it_blocks() -> None:
             entered.set()
             await leave.wait()
 
-        async with open_broker() as broker, broker.aserve("a", "g", wait):
+        async with open_broker() as broker, getattr(broker, form)("a", "g", wait):
             broker.send("a", "x")
             await entered.wait()
             began = time.monotonic()

@@ -20,6 +20,7 @@ if TYPE_CHECKING:
 
 
 class _Service(Protocol):
+    _handle: int
     _loops: HandlerLoops
 
     @property
@@ -30,6 +31,12 @@ class _Service(Protocol):
 
 in_loops: WeakValueDictionary[int, _Service] = WeakValueDictionary()
 """The services of serve that were begun in an event loop, by their id."""
+
+
+def list_in_loops(broker: int | None) -> list[_Service]:
+    """Return the services in in_loops of one broker, or of all."""
+    services = filter(None, [reference() for reference in in_loops.valuerefs()])
+    return [one for one in services if not broker or one._is_of(broker)]
 
 
 class LoopGuard:
@@ -48,8 +55,7 @@ class LoopGuard:
     @classmethod
     def of_broker(cls, call: str, instead: str, broker: int | None = None) -> LoopGuard:
         """Return the guard for the services of one broker, or of all."""
-        services = filter(None, [reference() for reference in in_loops.valuerefs()])
-        return cls(call, instead, (one for one in services if not broker or one._is_of(broker)))
+        return cls(call, instead, list_in_loops(broker))
 
     def check(self) -> None:
         """Raise RuntimeError if a handler waits for the caller's loop. Call it during the wait.
