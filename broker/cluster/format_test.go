@@ -33,6 +33,7 @@ func TestReleasedLayout(t *testing.T) {
 		"batch": protocol.Batch{}, "answer": protocol.Answer{}, "hello": protocol.Hello{},
 		"condition": protocol.Condition{}, "look": protocol.Query{}, "upload": protocol.UploadedBroker{},
 		"result": remote.Result{}, "disk": remote.Disk{}, "ledger": state.Metadata{},
+		"copies": protocol.CopyProgress{},
 
 		"kinds": fmt.Sprint(protocol.OpenRequest, protocol.PartRequest, protocol.CallsRequest, protocol.CloseRequest,
 			protocol.ResetRequest, protocol.WatchRequest),
@@ -71,7 +72,7 @@ func TestReleasedLog_HasEveryOperation(t *testing.T) {
 	withoutEntry := []string{
 		"delayed", "failures_after", "history", "inspect", "inspect_all", "is_paused", "peek", "pending", "plan_delete",
 		"plan_seek", "find", "find_start", "queued", "holds_up", "suspects", "waiting_sends",
-		"quarantine", "shed_history", // only a file makes these calls
+		"quarantine", "shed_history", "count_duplicates", // only a file makes these calls
 	}
 	for _, path := range codectest.Samples(t, sampleName) {
 		var used []string

@@ -32,6 +32,8 @@ var pagedScenes = map[string]func(*testing.T, *quota){
 	"salvaged-upload": lostPageBeforeAnUpload,
 	"rewrite":         rewrittenLists,
 	"rewrite-of-lost": lostSparsePage,
+	"rules":           newRules,
+	"rise":            risingLevel,
 }
 
 // With -record, this test writes the samples of a release.

@@ -6,6 +6,7 @@ import (
 	"context"
 	"fmt"
 	"hash/crc32"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -250,14 +251,18 @@ type blockWriter interface {
 
 // Some fields change no answer of a small sample, for example because they only save reads.
 func TestFileFormat_ARestoredSampleKeepsEveryField(t *testing.T) {
-	strained := codectest.FileSamples(t, "strained-closed.db.gz")
-	for _, path := range append(codectest.FileSamples(t, "closed.db.gz"), strained...) {
+	for _, path := range codectest.FileSamples(t, "*.db.gz") {
+		// Only the checkpoint of a killed file has sessions and members.
+		names := []string{"closed.db.gz", "strained-closed.db.gz", "rules-closed.db.gz", "rules-killed.db.gz"}
+		if !slices.Contains(names, filepath.Base(path)) {
+			continue
+		}
 		s, found := storeWith(t, unpack(path))
 		saved, level, err := s.readCheckpoint(found.epoch)
 		require.NoError(t, err)
 		local := must(newLocalState(&cache{store: s}, found.epoch, saved, level))
 		to := &saver{store: s, tuning: new(newTuning()), minimal: true}
 		state := local.machine.(blockWriter).WriteBlocks(level, &cache{store: s}, to, remote.Rewrite{})
-		assert.True(t, bytes.Equal(saved.State, state), "the state of level %d has changed", level)
+		assert.True(t, bytes.Equal(saved.State, state), "the state of %s has changed", path)
 	}
 }

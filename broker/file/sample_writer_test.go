@@ -115,6 +115,14 @@ func (w *sampleWriter) killedAndClosed() (killed, closed []byte) {
 	return killed, must(os.ReadFile(w.path))
 }
 
+// allForms is killedAndClosed with a backup in between.
+func (w *sampleWriter) allForms() (killed, backup, closed []byte) {
+	killed = must(os.ReadFile(w.path))
+	require.NoError(w.t, w.brokers[0].Backup(w.path+".backup"))
+	_, closed = w.killedAndClosed()
+	return killed, must(os.ReadFile(w.path + ".backup")), closed
+}
+
 func (w *sampleWriter) connect() (*event.Broker, *sampleClient) {
 	_, c := connect(w.t, w.path, w.options, w.tuning)
 	wrapped := &sampleClient{client: c}

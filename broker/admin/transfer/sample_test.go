@@ -23,6 +23,7 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/archive"
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/codec/codectest"
+	"github.com/eventbroker/eventbroker/broker/internal/codec/codectest/ruletest"
 )
 
 // firstSample is the oldest backup of a cluster. A sample never changes; see [codec.Level].
@@ -51,6 +52,9 @@ func answersOf(b *event.Broker, level codec.Level) string {
 	}
 	if level >= 8 {
 		text += convict(b)
+	}
+	if level >= 9 {
+		text += ruletest.Answers(b)
 	}
 	if status, err := b.Inspect("overfull"); err == nil {
 		text += fmt.Sprintln("overfull", status.Retained)
@@ -141,6 +145,7 @@ func TestRecordSample(t *testing.T) {
 	fillTickets(t, b)
 	fillReplayed(b)
 	fillCorrected(t, b)
+	ruletest.Writer{T: t, Broker: b}.Fill()
 	h, _ := startReplica(t, servers(t, 1), "orders")
 	fillMessages(t, connectMessages(t, copyTo(t, source, h, Changes{})))
 	backup := newFile(t)
@@ -152,6 +157,7 @@ func TestRecordSample(t *testing.T) {
 	for _, field := range []string{"Crashes", "StopLosses"} {
 		require.True(t, must(regexp.MatchString(`"`+field+`":\[?-?[1-9]`, state)), "the backup lacks %s", field)
 	}
+	ruletest.RequireFields(t, json.RawMessage(state), "Level", "Duplicates", "HasQueued")
 	codectest.WriteSample(t, name+".backup", data)
 	codectest.WriteSample(t, name+".txt", []byte(answersOf(open(t, source), codec.Latest)))
 }

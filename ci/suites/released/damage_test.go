@@ -42,31 +42,51 @@ func TestCheckAndSalvage_OfACluster(t *testing.T) {
 	}
 }
 
+// The command of each version reads the file of the other, unless that has a higher level. It never changes the file.
 func TestCheckAndSalvage_OfAFile(t *testing.T) {
 	t.Parallel()
-	last := lastRelease(t)
-	if levelOf(t, last) < levelOf(t, todaysTree(t)) {
-		t.Skip("the last release refuses a file of a higher level, as TestFileLevels shows")
+	last, today := lastRelease(t), todaysTree(t)
+	for reader, writer := range map[tree]tree{last: today, today: last} {
+		t.Run("command of "+reader.name, func(t *testing.T) {
+			program, path := reader.build(t, commandFolder), filepath.Join(t.TempDir(), "shop.db")
+			fillWithTrouble(t, writer, path)
+			isTooOld := levelOf(t, reader) < levelOf(t, writer)
+			(&fileRig{t: t, path: path}).withoutChange(func() {
+				for _, args := range [][]string{{"check", path}, {"salvage", path, path + ".new"}} {
+					if isTooOld {
+						requireRefused(t, writtenByNewer, program, args...)
+					} else {
+						requireSound(t, program, args...)
+					}
+				}
+			})
+			if isTooOld {
+				assert.NoFileExists(t, path+".new")
+			} else {
+				requireTrouble(t, openFile(t, path+".new"))
+			}
+		})
 	}
-	program, path := last.build(t, commandFolder), filepath.Join(t.TempDir(), "shop.db")
-	fillWithTrouble(t, todaysTree(t), path)
-	requireSound(t, program, "check", path)
-	requireSound(t, program, "salvage", path, path+".new")
-	requireTrouble(t, openFile(t, path+".new"))
 }
 
+// A command of a higher level names the step that comes first, and leaves the cluster to the last release.
 func TestCheckAndSalvage_ThroughAReleasedReplica(t *testing.T) {
 	t.Parallel()
-	last := lastRelease(t)
-	if levelOf(t, last) < levelOf(t, todaysTree(t)) {
-		t.Skip("the last release refuses a client of a higher level, as TestCluster shows")
-	}
+	last, today := lastRelease(t), todaysTree(t)
 	r := newClusterRig(t)
 	r.replica(clusterPrograms{replica: last.build(t, replicaFolder)})
-	program, address := todaysTree(t).build(t, commandFolder), r.servers.URL()+"/shop"
-	fillWithTrouble(t, todaysTree(t), address)
+	program, address := today.build(t, commandFolder), r.servers.URL()+"/shop"
+	fillWithTrouble(t, last, address)
+	saved := filepath.Join(t.TempDir(), "saved.db")
+	if levelOf(t, last) < levelOf(t, today) {
+		const step = "upgrade every eventbroker-replica"
+		requireRefused(t, step, program, "check", address)
+		requireRefused(t, step, program, "salvage", address, saved)
+		program = last.build(t, commandFolder)
+	}
 	requireSound(t, program, "check", address)
-	requireSound(t, program, "salvage", address, filepath.Join(t.TempDir(), "saved.db"))
+	requireSound(t, program, "salvage", address, saved)
+	requireTrouble(t, openFile(t, saved))
 }
 
 func (r *clusterRig) connect(name string) *event.Broker {
@@ -112,6 +132,13 @@ func requireSound(t *testing.T, program string, args ...string) {
 	require.NoError(t, json.Unmarshal([]byte(output), &report))
 	assert.Empty(t, report.Faults)
 	assert.Equal(t, troubledRecords/8, report.Event.DeadLetters)
+}
+
+// requireRefused runs check or salvage, which must fail for this reason.
+func requireRefused(t *testing.T, reason, program string, args ...string) {
+	t.Helper()
+	_, err := standardOutput(todaysTree(t).command(t, program, append(args, "--timeout=2m")...))
+	require.ErrorContains(t, err, reason)
 }
 
 // requireTrouble requires the dead letters and the failing records of fillWithTrouble.

@@ -5,8 +5,9 @@
 // # Stored data: all releases
 //
 // The folder testdata has what each release stored, and the file of an event broker at each level. From level 8 on, the
-// cluster's samples are filed by level, too, so they can precede their release. Each sample must equal its first
-// committed version. The brokers' packages read the files, logs, snapshots and backups, and Python's tests the pickles.
+// cluster's samples are filed by level, too, and from format 3 on pub-sub's files by format, so they can precede their
+// release. Each sample must equal its first committed version. The brokers' packages read the files, logs, snapshots
+// and backups, and Python's tests the pickles.
 //
 //   - Pub-sub's files give the same content and answers.
 //   - The adapters for dramatiq and Watermill handle the stored messages.
@@ -17,7 +18,8 @@
 //     meanwhile, and the clients of the releases with a lower level are refused.
 //   - This version upgrades a killed file and a full file of the last release, and refuses a file that the release has
 //     open. With --all, a made-up next level does the same to this version, and opens the samples.
-//   - During an upgrade, the last release's check and salvage work beside this version's replicas.
+//   - During an upgrade, the last release's check and salvage work beside this version's replicas. Those of
+//     this version read the last release's file, and leave it to that release.
 //
 // # Programs: the last release
 //

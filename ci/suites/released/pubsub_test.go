@@ -6,10 +6,12 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strconv"
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker/pubsub"
@@ -17,17 +19,22 @@ import (
 	"github.com/eventbroker/eventbroker/broker/pubsub/engine"
 )
 
-// The pub-sub files of each release open with all their content. The text file beside a sample
-// has calls on it, among them several restarts, and the answers of the release. From d0a6287 on,
-// testdata/d0a6287/pubsub/sample.go has written them, built in a checkout of each release.
+// pubsubOptions are the options with which the samples were written. The release cb97c13 has no Binary.
+var pubsubOptions = pubsub.Options{MaxAttempts: 5, MaxPayload: 8192, Binary: true}
+
+// The pub-sub files of each release open with all their content. The text file beside a sample has calls on it, among
+// them several restarts, and the answers of the version that wrote it. The formats 1 and 2 are filed by release; from
+// d0a6287 on, testdata/d0a6287/pubsub/sample.go has written them. [TestPubSubFiles_NewSamples] writes later formats.
 func TestPubSubFiles(t *testing.T) {
-	for _, commit := range releaseNames(t) {
-		// These are the options of sample.go. cb97c13 has no Binary.
-		options := pubsub.Options{MaxAttempts: 5, MaxPayload: 8192, Binary: commit != "cb97c13"}
-		for _, name := range []string{"closed", "killed"} {
-			t.Run(commit+"/"+name, func(t *testing.T) {
-				sample := filepath.Join("testdata", commit, "pubsub", name)
-				r := pubsubReplay{t: t, path: temporaryFile(t, "sample.db", unpackSample(t, sample+".db.gz")), options: options}
+	for _, pattern := range []string{"testdata/*/pubsub/*.db.gz", "testdata/pubsub-*/*.db.gz"} {
+		paths, err := filepath.Glob(pattern)
+		require.NoError(t, err)
+		require.NotEmpty(t, paths, pattern)
+		for _, path := range paths {
+			sample := strings.TrimSuffix(filepath.ToSlash(path), ".db.gz")
+			t.Run(strings.TrimPrefix(sample, "testdata/"), func(t *testing.T) {
+				r := newPubsubReplay(t, unpackSample(t, path))
+				r.options.Binary = !strings.Contains(sample, "cb97c13")
 				text, err := os.ReadFile(sample + ".txt")
 				require.NoError(t, err)
 				for i, line := range strings.Split(strings.TrimSpace(string(text)), "\n") {
@@ -40,6 +47,19 @@ func TestPubSubFiles(t *testing.T) {
 	}
 }
 
+func TestPubSubFiles_EachReleaseHasSamples(t *testing.T) {
+	const source = "broker/pubsub/disk/format.go"
+	for _, release := range releaseTrees(t) {
+		folder := release.name + "/pubsub"
+		if release.has(source) {
+			format := regexp.MustCompile(`const format = (\d+)`).FindStringSubmatch(release.read(t, source))
+			require.NotNil(t, format, release.name)
+			folder = "pubsub-" + format[1]
+		}
+		assert.FileExists(t, "testdata/"+folder+"/killed.db.gz", "see TestPubSubFiles_NewSamples")
+	}
+}
+
 // A pubsubReplay makes the calls of a sample, and formats the answers as sample.go does.
 type pubsubReplay struct {
 	t       *testing.T
@@ -47,9 +67,13 @@ type pubsubReplay struct {
 	options pubsub.Options
 
 	broker     *pubsub.Broker
-	payloads   map[string][]string // topic => its payloads when the file was opened
-	result     error               // of all handlers
-	deliveries []string            // of the current drain
+	topics     map[string]engine.KeptTopic // by name, when the file was opened
+	result     error                       // of all handlers
+	deliveries []string                    // of the current drain
+}
+
+func newPubsubReplay(t *testing.T, file string) *pubsubReplay {
+	return &pubsubReplay{t: t, path: temporaryFile(t, "sample.db", file), options: pubsubOptions}
 }
 
 func (r *pubsubReplay) call(words []string) string {
@@ -57,7 +81,9 @@ func (r *pubsubReplay) call(words []string) string {
 	case "open":
 		return r.open()
 	case "payloads":
-		return strings.Join(r.payloads[words[1]], "|")
+		return strings.Join(r.topics[words[1]].Payloads, "|")
+	case "cursors":
+		return r.cursors(words[1])
 	case "show":
 		return r.show(words[1], words[2])
 	case "subscribe":
@@ -91,16 +117,29 @@ func (r *pubsubReplay) open() string {
 	r.broker, err = pubsub.New(r.options)
 	require.NoError(r.t, err)
 	var topics []string
-	r.payloads = map[string][]string{}
+	r.topics = map[string]engine.KeptTopic{}
 	for _, t := range kept {
 		var cursors []engine.CursorID
 		for _, c := range t.Cursors {
 			cursors = append(cursors, c.ID)
 		}
 		topics = append(topics, fmt.Sprintf("%s retain %d from %d has %d %v", t.Name, t.Options.Retain, t.Earliest, len(t.Payloads), cursors))
-		r.payloads[t.Name] = t.Payloads
+		r.topics[t.Name] = t
 	}
 	return fmt.Sprint(topics)
+}
+
+// cursors returns the stored fields that show lacks.
+func (r *pubsubReplay) cursors(topic string) (text string) {
+	for _, c := range r.topics[topic].Cursors {
+		p := c.Progress
+		text += fmt.Sprintf("[%s group %t keeps %t again %d retries %d", c.ID.Name, c.ID.Group, p.Keeps, p.Again, p.Retries)
+		for _, l := range c.Letters {
+			text += fmt.Sprint(" letter ", l.ID)
+		}
+		text += "]"
+	}
+	return text
 }
 
 func (r *pubsubReplay) show(topic, name string) string {

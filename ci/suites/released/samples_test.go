@@ -20,9 +20,9 @@ import (
 var sampleFolders = []string{"ci/suites/released/testdata", "conformance/released/testdata"}
 
 // addedSample matches a line of git log --raw: the blob, the path in its folder, and the release unless
-// the sample belongs to a level.
+// the sample belongs to a level or a format.
 var addedSample = regexp.MustCompile(
-	`(?m)^:.* (\w+) A\t(?:` + strings.Join(sampleFolders, "|") + `)(/(?:([0-9a-f]{7})|(?:file|level)-\d+)/.*)$`)
+	`(?m)^:.* (\w+) A\t(?:` + strings.Join(sampleFolders, "|") + `)(/(?:([0-9a-f]{7})|(?:file|level|pubsub)-\d+)/.*)$`)
 
 // Every sample is as it was first committed. A release with samples cannot leave releases.txt.
 func TestSamples_Unchanged(t *testing.T) {
