@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"log/slog"
 	"testing"
 	"time"
 
@@ -18,7 +19,9 @@ import (
 
 // The scenes in this file give the samples what level 9 has added.
 
-const rulesBlockSize = 1 << 10
+// rulesBlockSize lets a checkpoint merge the runs of delayed records. It would not store two runs in the order of their
+// heap, so the snapshot would change when it is read and written.
+const rulesBlockSize = 64 << 10
 
 // newRules plays the scenes of package ruletest. Then full servers take the surplus of the histories.
 func newRules(t *testing.T, q *quota) {
@@ -27,6 +30,7 @@ func newRules(t *testing.T, q *quota) {
 	session := func(lease time.Duration) ruletest.Session {
 		link := &fakeTransport{world: q.world}
 		o := Options{Options: broker.Options{KafkaLimits: true}, Timeout: time.Second, Lease: lease}
+		o.Logger = slog.New(slog.DiscardHandler)
 		c := must(connect(t.Context(), link, codec.Latest, "event", new(12), o))
 		b := private.NewRemote(c, c.limits)
 		t.Cleanup(func() { _ = b.Close() })

@@ -62,6 +62,7 @@ func services(t *testing.T, w *world) {
 	}
 	service := must(b.Serve("t", "served", handle, event.ServeOptions{
 		Member: "server", Order: event.ByKey, HandlerTimeout: time.Second, OnError: func(*event.HeldRecord, error) {},
+		MaxAttempts: 5, // otherwise the log would have an hour of idle entries
 	}))
 	require.NoError(t, service.Drain(ctx))
 	require.Len(t, must(b.Failures("t", "served")), 2)
