@@ -128,7 +128,7 @@ func drain(b *event.Broker) string {
 	return text.String()
 }
 
-// This test writes the sample of a release. It needs NATS_SERVER; see [codectest.Record].
+// This test writes the sample of a release; see [codectest.Record].
 func TestRecordSample(t *testing.T) {
 	if *codectest.Record == "" {
 		t.Skip("needs -record")

@@ -19,7 +19,8 @@ import (
 	"github.com/eventbroker/eventbroker/broker/internal/codec"
 )
 
-// Record is the folder for new samples, or "". The folder must exist:
+// Record is the folder for new samples, or "". The folder must exist. The backup needs NATS_SERVER and
+// EVENTBROKER_REPLICA:
 //
 //	samples=$PWD/ci/suites/released/testdata
 //	go test ./broker/{cluster,event/internal/machine,message} -run Released -record "$samples/level-LEVEL/cluster"
