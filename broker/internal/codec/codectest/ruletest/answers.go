@@ -84,8 +84,8 @@ func handleNext(text io.Writer, b *event.Broker, topic, group string) bool {
 	r := taken[0]
 	_, _ = fmt.Fprintf(text, "%s took %d/%d attempt %d %q\n", group, r.Partition, r.Offset, r.Attempt, r.Payload)
 	if r.ID() == "0" && group == "work" {
-		free := 0
-		for ; giveBack(b, group, "m", taken[0]); taken = next() {
+		free := 0 // the loop has a limit, so that a wrong rule causes no hang
+		for ; free < suspectReturn && giveBack(b, group, "m", taken[0]); taken = next() {
 			free++
 		}
 		_, _ = fmt.Fprintln(text, "  free returns", free)
