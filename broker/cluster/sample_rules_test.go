@@ -50,11 +50,16 @@ func newRules(t *testing.T, q *quota) {
 	ruletest.Writer{
 		T: t, Broker: b, Checkpoint: checkpoint, Connect: func() ruletest.Session { return session(2 * time.Second) },
 	}.Write()
+	const unsettled = "rules.late.unsettled"
+	must(b.DeleteGroup(unsettled, "late")) // its backlog is no surplus
+	oldest := func(b *event.Broker) int64 { return must(b.Inspect(unsettled)).History.Oldest[0] }
+	before := oldest(b)
 	checkpoint()
 	require.NoError(t, b.Close())
 	q.store(Entry{Data: protocol.Encode(codec.Latest, protocol.Batch{Space: &protocol.SpaceChange{IsFull: true}})})
 	time.Sleep(time.Minute) // until the replicas find room
 	reader := session(time.Hour).Broker
+	require.Greater(t, oldest(reader), before)
 	require.Contains(t, ruletest.Answers(reader), "free returns 0")
 	checkpoint()
 }
@@ -106,7 +111,8 @@ func risingLevel(t *testing.T, q *quota) {
 		require.Zero(t, take(worker, group).Offset)
 	}
 	ruletest.CallAs(service, "leave", "next", func(b *event.Broker) { // as a service of level 8 stops
-		_, _ = b.SettleWith("rises", groups[0], "m", event.Settlement{Outcome: event.Keep}, remote.ReasonReturn, time.Now())
+		keep := event.Settlement{Outcome: event.Keep}
+		_, _ = b.SettleWith("rises", groups[0], "m", keep, remote.ReasonReturn, time.Now())
 	})
 	require.NoError(t, worker.Close())
 	for _, g := range must(b.Inspect("rises")).Groups {

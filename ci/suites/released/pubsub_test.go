@@ -133,7 +133,8 @@ func (r *pubsubReplay) open() string {
 func (r *pubsubReplay) cursors(topic string) (text string) {
 	for _, c := range r.topics[topic].Cursors {
 		p := c.Progress
-		text += fmt.Sprintf("[%s group %t keeps %t again %d retries %d", c.ID.Name, c.ID.Group, p.Keeps, p.Again, p.Retries)
+		text += fmt.Sprintf("[%s group %t keeps %t again %d retries %d",
+			c.ID.Name, c.ID.Group, p.Keeps, p.Again, p.Retries)
 		for _, l := range c.Letters {
 			text += fmt.Sprint(" letter ", l.ID)
 		}

@@ -36,7 +36,7 @@ func TestPubSubFiles_NewSamples(t *testing.T) {
 	w = writePubsub(t, true)
 	files["compacted"] = w.read(w.path)
 	require.NoError(t, w.broker.Close())
-	require.Greater(t, strings.Count(files["compacted"], "files.raw"), 1, "the old frames and the snapshot name the topic")
+	require.Greater(t, strings.Count(files["compacted"], "files.raw"), 1, "in an old frame and in the snapshot")
 
 	answers := answersOfPubsub(t, files["closed"])
 	for _, stored := range []string{"keeps true", "keeps false", "group true", "retries 3", "lost 3", "attempts 1"} {
