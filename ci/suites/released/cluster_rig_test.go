@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -62,11 +63,19 @@ func (r *clusterRig) stop(p *natstest.Process) {
 
 // startReplica first creates the cluster, unless the replica of a release does that by itself.
 func (r *clusterRig) startReplica(version clusterPrograms) *natstest.Process {
-	if !r.hasStreams && version.replica == todaysTree(r.t).build(r.t, replicaFolder) {
+	if !r.hasStreams && !r.createsItself(version.replica) {
 		natstest.Create(r.t, r.servers.URL(), "shop")
 	}
 	r.hasStreams = true
 	return r.start(version.replica, "--server", cmp.Or(r.replicaURL, r.servers.URL()), "--name", "shop", "--snapshot-bytes", r.snapshotBytes)
+}
+
+// createsItself reports whether the program is the replica of a release that has no separate step to create a cluster.
+func (r *clusterRig) createsItself(replica string) bool {
+	return slices.ContainsFunc(releaseTrees(r.t), func(release tree) bool {
+		return strings.HasSuffix(replica, filepath.Join(release.name, replicaFolder)) &&
+			!release.has("broker/cluster/natscluster/create.go")
+	})
 }
 
 // replica returns a replica that is ready.
