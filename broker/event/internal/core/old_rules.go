@@ -22,11 +22,14 @@ func (r *Replicated) IsRaisedBy(level codec.Level) bool {
 
 // raiseLevel gives all later calls the level of the current call, and adds what the state of an old level lacks.
 func (r *Replicated) raiseLevel() {
+	hadOldReturns := r.level < codec.Returns // a later raise must keep the returns that have cost an attempt
 	r.level = r.call.Level
 	for g := range r.Broker.topics.allGroups {
 		g.beginCounters(r)
 		g.beginTrackingDrops(r)
-		g.convertOldReturns()
+		if hadOldReturns {
+			g.convertOldReturns()
+		}
 	}
 	r.beginProgressRules()
 }
