@@ -162,10 +162,11 @@ func fullServers(_ *testing.T, q *quota) {
 
 // heldMoves fills the servers with delayed records, which then move into their partition and into a window.
 func heldMoves(t *testing.T, q *quota) {
-	q.limit.Store(500_000)
+	q.limit.Store(400_000) // more records would give runs out of their heap's order; see rulesBlockSize
 	b := q.newWorkload()
 	must(b.DeleteGroup("t", "g"))
 	must(b.JoinWith("t", "g", "m", byKey))
+	due := time.Now().Add(time.Minute)
 	for ; ; b.sent++ {
 		o := event.SendOptions{Key: fmt.Sprint(b.sent % 3), Delay: time.Minute}
 		if _, err := b.Send(t.Context(), "t", b.payload(b.sent), o); err != nil {
@@ -174,10 +175,14 @@ func heldMoves(t *testing.T, q *quota) {
 		}
 		synctest.Wait()
 	}
-	time.Sleep(time.Minute)
+	time.Sleep(time.Until(due) - 100*time.Millisecond)
 	// A replica does this only for faster workers.
 	q.store(Entry{Data: protocol.Encode(codec.OldestClient, protocol.Batch{HoldsMoves: true})})
-	require.Empty(t, must(nextOf(b.Broker, 3)))
+	time.Sleep(200 * time.Millisecond)
+	first := must(nextOf(b.Broker, 3))
+	require.Len(t, first, 1, "only an empty partition takes a due record")
+	must(nextOf(b.Broker, 0, first[0].Settle(event.Ack)))
+	b.acked++
 	for began := time.Now(); b.acked < b.sent; time.Sleep(300 * time.Millisecond) {
 		require.Less(t, time.Since(began), time.Hour)
 		for _, r := range must(nextOf(b.Broker, 3)) {
