@@ -81,8 +81,6 @@ broker/event/internal/core:
     Isolation.waitsForRoom: {survivors: 1, why: "no call both takes and sends"}
     Isolation.lendRoom: {survivors: 2, why: "the first call is no send that waits, and ending no loan is harmless"}
     Isolation.describeRestriction: {survivors: 1, why: "gap: which of several waiting members is named"}
-    GroupView.describeReturning: {survivors: 1, why: "gap: the order of returning records from several partitions"}
-    Crashes.trackReturns: {survivors: 1, why: "gap: a release with a delay of one nanosecond"}
     group.takenBy: {survivors: 2, why: no caller ends the loop early}
     table.allGroups: {survivors: 1, why: no caller ends the loop early}
     budget.endLoan: {survivors: 1, why: "gap: a broker that is full to the byte after a loan"}
@@ -332,7 +330,7 @@ broker/event/internal/core:
     windowIndex.bucket: {survivors: 3, why: "any hash works"}
     entry.indexNumber: {survivors: 3, why: "only saves time"}
     window.entriesWithID: {survivors: 2, why: "only saves time"}
-    window.hasRecord: {survivors: 5, why: "gap: which blocks it reads, and in which order"}
+    window.findHeldBack: {survivors: 5, why: "gap: which blocks it reads, and in which order"}
 
 broker/event/internal/inspect:
   functions:
