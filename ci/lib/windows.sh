@@ -23,7 +23,9 @@ windows_go_tests() {
     mapfile -t others < <(go list ./broker/... | grep -vE '/(file|pubsub/disk)$')
     wine_go_test -short "${others[@]}"
     wine_go_test ./broker/file ./broker/pubsub/disk
-    CGO_ENABLED=1 wine_go_test -ldflags=-extldflags=-static ./cabi/...
+    mapfile -t others < <(go list ./cabi/... | grep -v '/buildlib$')
+    CGO_ENABLED=1 wine_go_test -ldflags=-extldflags=-static "${others[@]}"
+    wine_go_test -short ./cabi/buildlib # its long tests start Go, which Wine lacks; CI runs them on Linux
     windows_format
 }
 
