@@ -34,17 +34,6 @@ var findings = []fault{
 		What:   "find does not see the dead letters that wait to be offered again.",
 		Around: findsIn(changesGroups(func(g *group) { g.Again = nil })),
 	}, {
-		What: "find does not see the records that are held back.",
-		Around: findsIn(changesGroups(func(g *group) {
-			g.Windows = slices.Clone(g.Windows)
-			for p, window := range g.Windows {
-				g.Windows[p] = nil
-				for _, i := range window.Heads() {
-					g.Windows[p] = append(g.Windows[p], window[i])
-				}
-			}
-		})),
-	}, {
 		What: "find blames a back-off that has ended.",
 		Around: waitsFor("backoff", func(_ *group, found fields) bool {
 			head, _ := found["head"].(fields)

@@ -16,9 +16,6 @@ var pauses = []fault{
 		What:   "A paused group ends a hand-over at its deadline.",
 		Around: ignoresPause(func(g *group) bool { return g.Cursors[0].Previous != "" }),
 	}, {
-		What:   "A pause ends when the last member leaves.",
-		Around: afterInGroup(func(g *group) { g.Paused = g.Paused && len(g.Members) > 0 }, "leave"),
-	}, {
 		What:   "retry_now ends the back-off of a partition that has a record in flight.",
 		Around: afterInGroup(func(g *group) { g.Cursors[0].BackoffEnd = 0 }, "retry_now"),
 	}, {

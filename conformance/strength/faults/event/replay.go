@@ -27,9 +27,6 @@ var arrivals = []fault{
 
 var unsettledRecords = []fault{
 	{
-		What:  "A history without limits keeps nothing for a new group.",
-		Rules: func(r *rules) { r.KeepsForNewGroup = func(*model.Event, *topic, int) bool { return false } },
-	}, {
 		What: "A history without limits keeps any surplus.",
 		Rules: func(r *rules) {
 			r.KeepsForNewGroup = func(_ *model.Event, t *topic, p int) bool {

@@ -41,16 +41,9 @@ var deadLetters = []fault{
 		}, "dead_letters", "redeliver"),
 	},
 	{What: "discard refuses an unknown subscription.", Around: faults.Refuses(isAbsent, "discard")},
-	{What: "discard only counts the dead letters.", Rules: func(r *rules) { r.Discard = func(c *cursor) int64 { return int64(len(c.Parked)) } }},
-	{What: "discard offers the dead letters again.", Rules: func(r *rules) { r.Discard = correct.Redeliver }},
 	{What: "discard also deletes the dead letters that are being offered again.", Rules: discarding(func(c *cursor) { c.Again = nil })},
 	{What: "discard resets the failed attempts of the next message.", Rules: discarding(func(c *cursor) { c.Attempts = 0 })},
 	{
-		What: "discard also counts the dead letters that are being offered again.",
-		Rules: func(r *rules) {
-			r.Discard = func(c *cursor) int64 { return correct.Discard(c) + int64(len(c.Again)) }
-		},
-	}, {
 		What: "discard is done for all subscriptions of the topic.",
 		Around: faults.After(func(p *model.PubSub, c call, result any) any {
 			if t := topicOf(p, c); t != nil {

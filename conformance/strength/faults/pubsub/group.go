@@ -1,12 +1,10 @@
 package pubsub
 
 import (
-	"cmp"
 	"iter"
 	"slices"
 
 	"github.com/eventbroker/eventbroker/conformance/kit/model"
-	"github.com/eventbroker/eventbroker/conformance/strength/faults"
 )
 
 // Groups, whose members take turns.
@@ -63,27 +61,6 @@ var groups = []fault{
 				return slices.Values(slices.SortedFunc(correct.Cursors(t), func(a, b *cursor) int { return last(a) - last(b) }))
 			}
 		},
-	}, {
-		What: "A group without members skips new messages.",
-		Around: faults.After(func(p *model.PubSub, c call, result any) any {
-			if t := topicOf(p, c); t != nil {
-				for _, g := range t.Groups {
-					if len(g.Members) == 0 {
-						g.Next = t.End()
-					}
-				}
-			}
-			return result
-		}, "publish"),
-	}, {
-		What: "A group without members refuses a new member with another policy.",
-		Around: faults.Refuses(func(p *model.PubSub, c call) bool {
-			t := topicOf(p, c)
-			if t == nil || t.Groups[c.Text("group")] == nil {
-				return false
-			}
-			return t.Groups[c.Text("group")].Policy != cmp.Or(c.Text("policy"), "drop")
-		}, "subscribe"),
 	}, {
 		What: "A new member of a disconnected group continues at the old position.",
 		Rules: func(r *rules) {

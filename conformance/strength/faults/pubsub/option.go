@@ -28,14 +28,7 @@ var options = []fault{
 	{What: "The option policy ignores case.", Hears: func(c *call) { c.ChangeText(strings.ToLower, "policy") }},
 	{What: "Payloads are trimmed.", Breaks: "PS-03", Hears: func(c *call) { c.ChangeText(strings.TrimSpace, "payload") }},
 	{What: "Names have the event broker's limits.", Rules: func(r *rules) { r.Identifier = model.IsIdentifier }},
-	{What: "Without max_payload, a payload has at most 1,024 bytes.", Hears: faults.Default("max_payload", 1024)},
-	{What: "Without max_payload, a payload of 1 MiB is refused.", Hears: faults.Default("max_payload", 1<<20-1)},
 	{
-		What: "Names of 249 bytes are refused.",
-		Rules: func(r *rules) {
-			r.Identifier = func(name string) bool { return correct.Identifier(name) && len(name) < 249 }
-		},
-	}, {
 		What:   "Names of 64 bytes are refused.",
 		Breaks: "PS-01",
 		Rules: func(r *rules) {

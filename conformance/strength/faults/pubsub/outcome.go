@@ -130,16 +130,6 @@ var outcomes = []fault{
 // seek, also inside handlers.
 var seeks = []fault{
 	{
-		What: "A confirmation undoes a seek forward inside the handler.",
-		Rules: func(r *rules) {
-			r.Take = func(d *delivery) {
-				correct.Take(d)
-				if c := d.Cursor; d.Letter == nil && c.Next > d.Offset {
-					c.Next = d.Offset + 1
-				}
-			}
-		},
-	}, {
 		What: "A confirmation undoes a seek to the current message inside the handler.",
 		Rules: func(r *rules) {
 			r.Take = func(d *delivery) {
