@@ -83,16 +83,22 @@ try_c() {
     ldd app | grep -F "$PWD/lib/libeventbroker.so.2"
 }
 
-try_cpp() {
+# cpp_worker [LINE]: builds and runs the worker for C++. The line takes the place of add_subdirectory.
+cpp_worker() {
     readme cpp bindings/cpp/README.md >worker.cpp
-    readme cmake bindings/cpp/README.md >CMakeLists.txt
+    readme cmake bindings/cpp/README.md | sed "s/^add_subdirectory.*/${1-&}/" >CMakeLists.txt
     follows console bindings/cpp/README.md
     printed 'billed book'
 }
 
+try_cpp() { cpp_worker; }
+
 try_prefix() {
     runs "$(readme console $install_page | sed -e 's/^\$ //' -e '$i HOME=$PWD')" # Go's caches are in the real home
     ls .local/lib*/libeventbroker.so.2 .local/include/eventbroker/broker.hpp
+    says $install_page 'find_package(eventbroker REQUIRED)'
+    CMAKE_PREFIX_PATH=$PWD/.local cpp_worker 'find_package(eventbroker REQUIRED)'
+    ldd build/worker | grep -F "$PWD/.local/"
 }
 
 try_java() {
@@ -150,11 +156,11 @@ try_git_url() {
     activate_venv
     runs "$(with_git_url 'pip install')"
     .venv/bin/eventbroker --version
-    with_git_url FetchContent >fetch.cmake
-    readme cmake bindings/cpp/README.md | sed 's/^add_subdirectory.*/include(fetch.cmake)/' >CMakeLists.txt
-    readme cpp bindings/cpp/README.md >worker.cpp
-    follows console bindings/cpp/README.md
+    readme python >worker.py
+    runs 'python worker.py'
     printed 'billed book'
+    with_git_url FetchContent >fetch.cmake
+    cpp_worker 'include(fetch.cmake)'
 }
 
 main() {
