@@ -214,6 +214,14 @@ def test_a_batch_is_not_read_beyond_its_limit_in_bytes() -> None:
         assert broker.describe("t").partitions[0].next == 0
 
 
+def test_a_batch_in_a_file_is_not_read_beyond_a_payload_that_is_too_long(tmp_path: Path) -> None:
+    unread: Any = None
+    with EventBroker.at(tmp_path / "a.db", max_payload=10) as broker:
+        broker.create("t")
+        with pytest.raises(ValueError, match=r"payload of message 0: .*max_payload"):
+            broker.publish_many("t", [(0, "x" * 11), (0, unread)])
+
+
 def test_a_batch_with_too_many_bytes_is_not_copied() -> None:
     longest = bytes(1 << 20)
     with EventBroker.at("memory:", binary=True) as broker:

@@ -339,7 +339,7 @@ bindings/python/src/eventbroker/_calls/short_call.py:
 bindings/python/src/eventbroker/_calls/broker.py:
   - {what: close drops the error of the file, at: '«error_of(status)»', to: None, test: tests/test_lost_file.py::test_only_the_first_close_raises}
   - {what: reopen forgets that the file is binary, at: '«limits.binary == 1»', to: options.binary == 1, on: python-file}
-  - {what: publish_many in a file forgets max_payload, at: '_max_payload = «limits.max_payload»', to: '0', on: python-file}
+  - {what: publish_many in a file forgets max_payload, at: '_max_payload = «limits.max_payload»', to: '0', test: tests/test_argument.py::test_a_batch_in_a_file_is_not_read_beyond_a_payload_that_is_too_long}
   - {what: connect swaps url and name, at: '«(u, len(u), n, len(n), *rest)»', to: '(n, len(n), u, len(u), *rest)', test: tests/test_options.py::test_connect}
   - {what: connect drops max_payload, at: '«remaining.pop("max_payload", 0)»', to: '0 * «»', test: tests/test_options.py::test_connect}
   - {what: connect drops max_bytes, at: '«remaining.pop("max_bytes", None)»', to: «» and None, test: tests/test_options.py::test_connect}
