@@ -314,7 +314,7 @@ def test_a_borrower_leaves_the_services_alone() -> None:
 )
 def test_a_task_that_never_stops_sending_does_not_hold_aclose(what: str, how: str) -> None:
     broker = open_broker()
-    sends = {
+    sends: dict[str, Callable[[], object]] = {
         "send": lambda: broker.send("a", "x"),
         "send_many": lambda: broker.send_many("a", ["x"]),
         "topic": lambda: broker.topic("a").send("x"),
