@@ -16,3 +16,12 @@ cases:
     why: a capacity has 32 bits
     new: [2147483648, {kafka_limits: true}]
     new_raises: invalid_argument
+
+  - id: kafka-limits-false-allows-no-dots
+    spec: [OP-02]
+    needs: [kafka_limits]
+    why: the value of the option counts, not its presence
+    new: [1, {kafka_limits: false}]
+    steps:
+      - {call: [create, a.b, 1], raises: invalid_argument}
+      - {call: [create, ab, 1], returns: true}
