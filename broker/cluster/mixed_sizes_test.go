@@ -54,9 +54,10 @@ func TestMixedSizes_AnUpgradeFreesFullServers(t *testing.T) {
 		short := must(old.removeLongRecords(removal))
 		q.awaitQuiet()
 		require.Greater(t, q.blockBytes(), mixedQuota)
-		q.limit.Store(q.used() + 32<<10)
 		var err error
-		for i := 0; i < 8 && err == nil; i++ { // a refusal may start a checkpoint, which frees the end of the log
+		for i := 0; i < 16 && err == nil; i++ { // a refusal may start a checkpoint, which frees old entries and pages
+			q.awaitQuiet()
+			q.limit.Store(q.used() + 32<<10)
 			err = insist(func() error { return errorOf(old.Publish("t", 0, strings.Repeat("y", 64<<10))) })
 		}
 		require.ErrorIs(t, err, broker.ErrDiskFull)
