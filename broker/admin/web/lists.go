@@ -10,16 +10,14 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/eventbroker/eventbroker/broker"
 	"github.com/eventbroker/eventbroker/broker/admin"
 	"github.com/eventbroker/eventbroker/broker/event"
+	"github.com/eventbroker/eventbroker/broker/event/private"
 )
 
 const (
 	pageSize = 25   // records
 	maxText  = 4096 // bytes that a list shows of a payload, a key or a header
-
-	maxAnswer = 4 << 20 // bytes of records with which the broker ends a list
 )
 
 // A list is one page of records. The parameter "from" selects the page; the first one needs none.
@@ -62,11 +60,7 @@ func (h *Handler) pending(_ context.Context, query url.Values) (any, error) {
 		page.Next = strconv.Itoa(end)
 		return page, err
 	}
-	size := 0
-	for _, p := range records {
-		size += broker.RecordBytes + len(p.Record.Payload) + len(p.Record.Attributes)
-	}
-	page.Cut = size >= maxAnswer || len(records) >= event.MaxPage
+	page.Cut = private.FillsPage(records)
 	return page, err
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/event/internal/access"
+	"github.com/eventbroker/eventbroker/broker/event/internal/inspect"
 	"github.com/eventbroker/eventbroker/broker/event/service"
 	"github.com/eventbroker/eventbroker/broker/holder"
 	"github.com/eventbroker/eventbroker/broker/internal/futex"
@@ -33,6 +34,9 @@ func ReportUnhandled(b *event.Broker) notice.Unhandled {
 	local, _ := access.HomeOfBroker(b)
 	return local.Unhandled()
 }
+
+// FillsPage reports whether a result of [event.Broker.Pending] has reached a limit, so that records may be missing.
+func FillsPage(records []event.PendingRecord) bool { return inspect.FillsPage(records) }
 
 // Follow names the task that sends, so that a stop of its service or loop ends the sender's wait.
 func Follow(s *event.Sender, thread holder.Thread) { access.Follow(s, thread) }

@@ -96,6 +96,15 @@ func readGroup[Item any](
 	return nil, nil
 }
 
+// FillsPage reports whether the records reach a limit with which every page ends.
+func FillsPage(records []base.PendingRecord) bool {
+	size := 0
+	for i := range records {
+		size += base.BudgetSize(&records[i].Record)
+	}
+	return size >= pageBytes || len(records) >= base.MaxPage
+}
+
 func checkLimit(limit int) error { return broker.CheckRange("max_records", limit, 1, base.MaxPage) }
 
 // page returns the first items, up to the limit or pageBytes. It asks for no further item.
