@@ -24,11 +24,15 @@ func NewClosing(s *Service, caller Caller) Closing { return Closing{[]*Service{s
 // NewBrokerClosing returns the closing of the services with this Group.Broker. It leaves out the loops, whose threads
 // may never come back, and the services on whose handlers a stop has given up.
 func NewBrokerClosing(b any, caller Caller) Closing {
-	services := live.list(func(s *Service) bool { return s.group.Broker == b && !s.options.Loop })
-	return Closing{slices.DeleteFunc(services, func(s *Service) bool {
+	return Closing{slices.DeleteFunc(listServices(b), func(s *Service) bool {
 		life := s.state.readLife()
 		return life.abandonsHandlers()
 	}), caller}
+}
+
+// listServices returns the live services with this Group.Broker, without the loops.
+func listServices(b any) []*Service {
+	return live.list(func(s *Service) bool { return s.group.Broker == b && !s.options.Loop })
 }
 
 // IsEmpty reports whether the closing has no service.
@@ -77,8 +81,8 @@ func (c Closing) logWait() {
 
 // listAll returns all services of the broker, except the caller's.
 func (c Closing) listAll() []*Service {
-	b := c.services[0].group.Broker
-	return live.list(func(s *Service) bool { return s.group.Broker == b && !s.options.Loop && s != c.caller.Service })
+	isCaller := func(s *Service) bool { return s == c.caller.Service }
+	return slices.DeleteFunc(listServices(c.services[0].group.Broker), isCaller)
 }
 
 // awaitStop also returns if [Service.Close] comes meanwhile, because the workers can then finish no record.
