@@ -214,7 +214,7 @@ func (w *lastWork) noteSend(ctx context.Context, b any, topic string) {
 }
 
 // findOwedHandler returns the topic of the owed record whose handler the thread runs. The closer's thread can only send
-// if it runs an event loop. Its tasks cannot be told apart here, and some of them are handlers, so its topic is empty.
+// if it runs an event loop. Any task of that loop may be a handler, so for that thread it returns "" and true.
 func (w *lastWork) findOwedHandler(thread holder.Thread) (topic string, isFound bool) {
 	if thread == w.closer {
 		return "", true
