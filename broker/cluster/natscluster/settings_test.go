@@ -190,8 +190,16 @@ func TestSettings_OneOfThreeServers(t *testing.T) {
 
 			require.NoError(t, errors.Join(last.Edit(change...), last.Start()))
 			requireUnsuitable(t, waitForEnd(r), `"server2": `+want)
-			_, err := onlyStart(t, c.URL(), o)
-			requireUnsuitable(t, err, `"server2": `+want)
+			// A start does not wait for a server that is slow to answer, and leaves it to the regular question.
+			for began := time.Now(); ; {
+				r, err := onlyStart(t, c.URL(), o)
+				if err != nil {
+					requireUnsuitable(t, err, `"server2": `+want)
+					return
+				}
+				requireUnsuitable(t, waitForEnd(r), `"server2": `+want)
+				require.Less(t, time.Since(began), testTimeout, "no start is refused")
+			}
 		})
 	}
 }
