@@ -62,6 +62,7 @@ func TestMixedSizes_AnUpgradeFreesFullServers(t *testing.T) {
 		}
 		require.ErrorIs(t, err, broker.ErrDiskFull)
 		require.NoError(t, old.Close())
+		q.limit.Store(q.used() + 32<<10) // less than a page of the wanted reserve
 
 		b := q.upgrade(0)
 		for began := time.Now(); b.trySend() != nil; time.Sleep(time.Second) {

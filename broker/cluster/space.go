@@ -155,6 +155,11 @@ func (m *spaceManager) tryToResume(ctx context.Context, fullAt uint64, wanted in
 	if err == nil && lacking == 0 {
 		err = m.reserve.shrink(ctx, wanted)
 	}
+	// If the room holds no two pages, the halving leaves no reserve, and no checkpoint could ever rewrite sparse pages;
+	// see roomForCopies. A smaller reserve has shorter pages.
+	for size := wanted / 2; err == nil && m.reserve.size.Load() == 0 && size >= pages.MinBlock; size /= 4 {
+		_, err = m.findSpace(ctx, size)
+	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	paged := m.state.Paged()
