@@ -74,6 +74,25 @@ func TestKeyWatchers_ARecordOrALeaveWakesFewMembers(t *testing.T) {
 	}
 }
 
+func TestKeyWatchers_AWaitMakesOnlyOneRecordWakeAllMembers(t *testing.T) {
+	inIdleGroup(t, 10, func(t *testing.T, g *idleGroup) {
+		c := new(block.Must(g.broker.Consumer("t", "g", "waits")))
+		block.Must(c.JoinNew(&base.Rules{Order: base.ByKey}))
+		ctx, cancel := context.WithCancel(t.Context())
+		go func() { _ = c.Wait(ctx) }()
+		synctest.Wait()
+		cancel()
+		for range 2 {
+			synctest.Wait()
+			g.polls.Store(0)
+			block.Must(g.topic.Publish(0, "x"))
+		}
+		synctest.Wait()
+		assert.EqualValues(t, 2, g.taken.Load())
+		assert.EqualValues(t, 1, g.polls.Load(), "the second record wakes only its taker")
+	})
+}
+
 // Only the member that has slept last sets a timer.
 func TestKeyWatchers_TheTimerOfADelayedRecordIsHandedOn(t *testing.T) {
 	for name, end := range map[string]func(*idleGroup, int){

@@ -1,11 +1,14 @@
 package core
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/block"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -28,4 +31,24 @@ func TestQuarantine_ReportsEachChange(t *testing.T) {
 	r.setPresence(2, remote.Absent)
 	assert.True(t, quarantine(2), "the record is no suspect any more")
 	assert.False(t, quarantine(2))
+}
+
+// A join lifts the quarantine of the delayed records, which all groups share.
+func TestQuarantine_AJoinWakesTheMembersOfOtherGroups(t *testing.T) {
+	r := newReplica(t, 4, 1)
+	m := r.join(1, "g", "m", base.Rules{})
+	r.sendLater(5000)
+	r.call(1, func() { require.True(t, r.Quarantine(BlockUse{Topic: "t"})) })
+	watch := r.RecordStatus(m, true)
+	require.Equal(t, never, watch.Due)
+	r.TakeChanges()
+
+	r.call(2, func() {
+		r.Confine(ReachesMember, "t", "other", "n")
+		block.Must(r.JoinNew(base.Member{Topic: "t", Group: "other", Name: "n"}, &base.Rules{}))
+	})
+	require.EqualValues(t, 5000, r.RecordDue(m))
+	changes := r.TakeChanges()
+	isMarked := func(s remote.Subject) bool { return slices.Contains(changes.Subjects, s) }
+	assert.True(t, changes.All || slices.ContainsFunc(watch.Subjects[:], isMarked))
 }

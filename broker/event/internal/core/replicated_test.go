@@ -423,6 +423,48 @@ func TestReplicated_Partitions(t *testing.T) {
 	assert.Zero(t, r.Partitions("other"))
 }
 
+func TestReplicated_CountsTopicsGroupsAndMembers(t *testing.T) {
+	r := newReplica(t, 1, 1)
+	r.join(1, "g", "a", base.Rules{})
+	r.join(1, "g", "b", base.Rules{})
+	r.join(1, "other", "c", base.Rules{})
+	assert.Equal(t, 1+2+3, r.CountNames())
+}
+
+func TestReplicated_CountsTheLoadOfEachSession(t *testing.T) {
+	r := newReplica(t, 4, 1)
+	a := r.join(1, "g", "a", base.Rules{})
+	b := r.join(2, "other", "b", base.Rules{Order: base.ByKey})
+	r.send(0, "1", "2")
+	r.take(a, 1)
+	r.take(b, 2)
+	assert.Equal(t, []int{1, 2, 1}, []int{r.Load(1), r.Load(2), r.Load(1)})
+}
+
+func TestReplicated_ACallOfOneGroupHasOnlyItsWakeUpTimes(t *testing.T) {
+	r := newReplica(t, 4, 1)
+	r.join(1, "g", "a", base.Rules{})
+	r.join(2, "other", "b", base.Rules{})
+	r.send(0, "1")
+	for group, want := range map[string]int{"g": 1, "unknown": 2} {
+		r.call(1, func() {
+			r.Confine(ReachesGroup, "t", group, "")
+			assert.Len(t, r.AppendWakeUpTimes(nil), want, group)
+		})
+	}
+}
+
+// FI-06. A file must store a call that has progressed, which uses up the reserve of a full disk.
+func TestReplicated_AFullDiskIsProgressOnlyIfRecordsMove(t *testing.T) {
+	for _, order := range bothOrders {
+		r := newReplica(t, 4, 1)
+		m := r.join(1, "g", "m", base.Rules{Order: order})
+		r.diskFull = true
+		r.take(m, 0)
+		assert.Equal(t, order == base.ByKey, r.HasProgressed(), "by %v", order)
+	}
+}
+
 func TestReplicated_GivesACallTheNearestValidTime(t *testing.T) {
 	for now, want := range map[int64]int64{-5: 0, 1 << 50: 1000 * base.MaxSeconds} {
 		r := newReplica(t, 1, 1)
