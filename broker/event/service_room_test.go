@@ -147,3 +147,16 @@ func TestLimit_AWaitForRoomFailsNoRecordAndIsLoggedOnce(t *testing.T) {
 		})
 	}
 }
+
+// SV-35.
+func TestSlowest_IsTheGroupWithTheLargestLag(t *testing.T) {
+	b := newTopic(t, 3)
+	for _, group := range []string{"a", "b", "c"} {
+		must(b.CreateGroup("t", group))
+	}
+	must(b.Seek("t", "a", 0, 1))
+	must(b.Seek("t", "c", 0, 1))
+	slowest, answers := serviceBroker{b}.Slowest("t")
+	assert.True(t, answers)
+	assert.Equal(t, "b", slowest.Name)
+}

@@ -16,3 +16,13 @@ func TestEntryHeap_OrdersTwoEntries(t *testing.T) {
 	}
 	assert.EqualValues(t, 1, h[0].lowest)
 }
+
+func TestEntryHeap_VisitsEachEntryBelowAnOffsetOnce(t *testing.T) {
+	var h entryHeap
+	for offset := range int64(8) {
+		h.Push(&entry{lowest: offset})
+	}
+	var visited []int64
+	h.below(6, func(e *entry) { visited = append(visited, e.lowest) })
+	assert.ElementsMatch(t, []int64{0, 1, 2, 3, 4, 5}, visited)
+}

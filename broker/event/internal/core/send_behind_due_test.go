@@ -72,3 +72,35 @@ func TestRunnable_EndsAfterASendThatIsQueued(t *testing.T) {
 	_, ends := c.Runnable(0)
 	assert.Equal(t, []int64{2}, ends)
 }
+
+// SV-41
+func TestRunnable_HasTheMembersRecordsInFlightAndThoseThatItCouldTake(t *testing.T) {
+	for _, order := range bothOrders {
+		var b Broker
+		require.NoError(t, b.Init(1, broker.Options{}))
+		block.Must(b.Create("t", 3))
+		topic := block.Must(b.Topic("t"))
+		m, other := block.Must(topic.Consumer("g", "m")), block.Must(topic.Consumer("g", "other"))
+		block.Must(m.JoinNew(&base.Rules{Order: order}))
+		block.Must(other.JoinNew(&base.Rules{Order: order}))
+		next := func(c *Consumer, limit int, settlements ...base.Settlement) []base.ConsumerRecord {
+			taken, err := c.Next(t.Context(), base.Taken{}, settlements, limit, &base.NextOptions{}, &base.Batch{})
+			require.NoError(t, err)
+			return taken.Records
+		}
+		var taken []base.ConsumerRecord
+		for partition, c := range []*Consumer{&m, &other, &m} {
+			block.Must(topic.Publish(partition, "a"))
+			taken = append(taken, next(c, 1)...)
+		}
+		require.Len(t, taken, 3)
+		next(&m, 0, taken[2].Settle(base.Retry))
+
+		records, _ := m.Runnable(0)
+		var got [][3]int64 // partition, attempt and delivery
+		for _, r := range records {
+			got = append(got, [3]int64{int64(r.Partition), int64(r.Attempt), r.Delivery})
+		}
+		assert.Equal(t, [][3]int64{{0, 1, taken[0].Delivery}, {2, 2, 0}}, got, order)
+	}
+}

@@ -36,3 +36,18 @@ func TestWaitsFor_TheIsolation(t *testing.T) {
 		assert.Equal(t, base.WaitIsolation, s.waitsFor(s.n, 2), "also in another topic")
 	})
 }
+
+// EX-64
+func TestWaitsFor_TheIsolationOfEachMemberThatCouldTakeTheRecord(t *testing.T) {
+	inCrashScenes(t, func(t *testing.T, s *crashScene) {
+		s.send(0, "killer")
+		s.loseBesideOthers(3)
+		s.take(s.m, 1) // the prime suspect runs alone in the process of m
+		s.join(2, "g", "other", *s.m.Rules)
+		s.send(1, "for other")
+		s.send(2, "for m")
+		want := map[base.Order]base.WaitCause{base.ByPartition: base.WaitIsolation, base.ByKey: base.WaitTurn}
+		assert.Equal(t, want[s.m.Rules.Order], s.waitsFor(s.m, 2))
+		assert.Equal(t, base.WaitTurn, s.waitsFor(s.m, 1))
+	})
+}

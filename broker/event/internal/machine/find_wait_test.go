@@ -7,8 +7,11 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/eventbroker/eventbroker/broker/event"
 	"github.com/eventbroker/eventbroker/broker/event/internal/base"
+	"github.com/eventbroker/eventbroker/broker/event/internal/block"
 	"github.com/eventbroker/eventbroker/broker/event/internal/protocol"
+	"github.com/eventbroker/eventbroker/broker/internal/codec"
 	"github.com/eventbroker/eventbroker/broker/internal/remote"
 )
 
@@ -98,4 +101,26 @@ func TestFind_MistakesNoRecordOfAnotherPartitionForARenumberedCopy(t *testing.T)
 	f.damaged = "payload lost"
 	f.machine.DropDamaged(&remote.Damage{})
 	assert.Equal(t, base.GroupRecordStatus{Name: "g", State: base.StateUnknown}, f.find("twice").Groups[0])
+}
+
+// EX-64. An import accepts a dead letter at the position of another record.
+func TestFind_ReturnsNoOtherRecordFromTheDeadLettersPosition(t *testing.T) {
+	b, d, _ := connectDirectly(2, event.Options{})
+	block.Must(b.Create("t", 1))
+	block.Must(b.JoinWith("t", "g", "m", event.Rules{}))
+	block.Must(b.Send(t.Context(), "t", "dead", event.SendOptions{ID: "dead"}))
+	dead := block.Must(b.NextAt("t", "g", "m", nil, 1, time.Now())).Records[0]
+	block.Must(b.SettleWith("t", "g", "m", dead.Settle(event.Reject), "", time.Time{}))
+	other := block.Must(b.Send(t.Context(), "t", "other", event.SendOptions{}))
+	state := decodeState(codec.Latest.Append(nil, d.machine.Snapshot()))
+	topic := state.Topics["t"]
+	topic.IDs = nil // so that only the dead letter has a position for the id
+	topic.Groups["g"].Dead[0].Offset = other.Offset
+	state.Topics["t"] = topic
+
+	b, d, _ = connectDirectly(2, event.Options{})
+	require.NoError(t, d.machine.Import(state))
+	found := block.Must(b.Find("t", "dead"))
+	require.NotNil(t, found.Record)
+	assert.Equal(t, "dead", found.Record.Payload)
 }
