@@ -186,6 +186,20 @@ func TestReturns_KeepTheLongestBackoffWithoutRoom(t *testing.T) {
 	})
 }
 
+// EX-07
+func TestReturns_ReportThatADeadLetterHasNoRoom(t *testing.T) {
+	withReturns(t, base.Rules{MaxAttempts: 1}, breakLoop, func(t *testing.T, r *replica, rules base.Rules) {
+		m := r.join(1, "g", "m", rules)
+		returned := []base.Settlement{r.take(m, 1)[0].Settle(base.Release)}
+		r.diskFull = true
+		r.call(1, func() {
+			o := base.NextOptions{Reason: remote.ReasonReturn}
+			result := block.Must(r.Next(base.Taken{}, m, returned, 0, o, base.Batch{}))
+			assert.Equal(t, []int{base.NoRoom}, result.Settled)
+		})
+	})
+}
+
 // The job would otherwise be cut off at each retry of the bad record.
 func TestReturns_IsolateRecordsThatKeepEndingTogether(t *testing.T) {
 	for _, order := range bothOrders {

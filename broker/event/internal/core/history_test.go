@@ -278,6 +278,21 @@ func TestHistory_AnOldClientLeavesARecordUnsettled(t *testing.T) {
 	assert.Equal(t, []int64{0}, r.kept("t"))
 }
 
+// EX-46
+func TestHistory_WaitsForAReplayInAWindowOnlyForANewClient(t *testing.T) {
+	for level, expires := range map[codec.Level]bool{beforeReplays: true, codec.Replays: false} {
+		r := newMixedReplica(t, 1, 1)
+		r.level = level
+		r.call(1, func() { block.Must(r.Broker.Retain("t", forASecond)) })
+		m := r.join(1, "g", "m", base.Rules{Order: base.ByKey})
+		r.send(0, "a")
+		r.settle(m, r.take(m, 1)[0], base.Ack)
+		r.rewind(0)
+		r.take(m, 1)
+		assert.Equal(t, expires, r.expireAt(2001), "level %d", level)
+	}
+}
+
 func TestHistory_ShowsACutWhileRecordsAreMissing(t *testing.T) {
 	r := newHistoryReplica(t, 0)
 	cutAt := func(now int64) (at time.Time) {

@@ -99,19 +99,25 @@ func TestWithoutLimits_CountsTheBytesOfTheRecordsThatItShowsDuringAReplay(t *tes
 func TestWithoutLimits_BoundsTheBytesOfItsSurplus(t *testing.T) {
 	const size = 1 << 20
 	r := newEmptyReplica(t, 999, broker.Options{MaxPayload: size})
-	r.call(1, func() { block.Must(r.Broker.Create("t", 1)) })
+	r.call(1, func() { block.Must(r.Broker.Create("t", 2)) })
 	m := r.join(1, "g", "m", base.Rules{Order: base.ByKey})
+	r.send(1, "the oldest record stays exempt")
+	r.take(m, 1)
+	all := r.HistoryBytes() + 2*maxSurplusBytes
 	var held []base.ConsumerRecord
 	for range 2 * maxSurplusBytes / size {
 		held = append(held, r.hold(m, 1, size)...)
 	}
-	assert.EqualValues(t, 2*maxSurplusBytes, r.HistoryBytes(), "all records are exempt")
+	assert.Equal(t, all, r.HistoryBytes(), "all records are exempt")
+	quarter := len(held) / 4
+	r.ackAll(m, held[1:quarter])
+	assert.Equal(t, all, r.HistoryBytes(), "the surplus is within its bound")
 
-	r.ackAll(m, held[1:])
+	r.ackAll(m, held[quarter:])
 	assert.InDelta(t, maxSurplusBytes, r.HistoryBytes(), maxSurplusBytes/8)
 	start, missed := r.addLateGroup()
 	assert.Positive(t, start)
-	assert.Equal(t, 1, missed)
+	assert.Equal(t, 1, missed, "only the first record of partition 0")
 }
 
 // EX-62, FI-12

@@ -91,6 +91,22 @@ func TestHistory_ACallWithoutAnEffectLeavesNoTrace(t *testing.T) {
 	assert.Zero(t, f.history().Records)
 }
 
+// EX-48, EX-62
+func TestHistory_CountsNoSettledBlockWhenItGetsALimit(t *testing.T) {
+	f := newSavedFile(t, 1, base.ByKey)
+	f.blocks.complete = 1
+	for range 64 { // 1 KiB each
+		f.call(protocol.Call{Op: "send", Payload: strings.Repeat("x", 968), Send: &base.SendOptions{}}, nil)
+	}
+	f.checkpoint()
+	taken := f.take()
+	f.settle(taken[:61], base.Ack)
+	require.Greater(t, machine.CoreOf(f.saved).HistoryBytes(), int64(3<<10), "the test needs a partly settled segment")
+	f.retain(time.Hour)
+	f.settle(taken[61:], base.Ack)
+	assert.EqualValues(t, 3<<10, f.history().Bytes)
+}
+
 func (f *failingFile) retain(maxBytes int64) {
 	f.call(protocol.Call{Op: "retain", Retention: &base.Retention{MaxBytes: maxBytes}}, nil)
 }

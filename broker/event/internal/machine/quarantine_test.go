@@ -294,6 +294,25 @@ func TestQuarantine_EndsADeliveryWhoseSettlementNeedsTheBlock(t *testing.T) {
 	}
 }
 
+// FI-10, CL-18. The last return makes a dead letter, which needs the block.
+func TestQuarantine_LetsAConnectionCloseAfterTheFreeReturns(t *testing.T) {
+	const freeReturns = 3
+	for _, order := range []base.Order{base.ByPartition, base.ByKey} {
+		f := newFailingFile(t, &base.Rules{Order: order, MaxAttempts: 1})
+		closeConnection := func() bool { return f.change(func() { f.machine.End(f.entry(nil), false) }) }
+		f.send(1, 0, "bad")
+		for range freeReturns {
+			f.take()
+			require.True(t, closeConnection())
+			f.join("m")
+		}
+		f.take()
+		f.damaged = "bad"
+		assert.True(t, closeConnection(), order)
+		assert.Contains(t, f.calls, "g/1", order)
+	}
+}
+
 // FI-10. All partitions share the queue of suspects.
 func TestQuarantine_OfASuspect(t *testing.T) {
 	for _, isInFlight := range []bool{false, true} {
