@@ -126,6 +126,24 @@ func TestClose_LogsALongWait_PS22(t *testing.T) {
 	})
 }
 
+// After ten seconds, t has had its owed calls and is in a back-off. Both u and v have a running call.
+func TestClose_LogsTheFirstTopicWithWork_PS22(t *testing.T) {
+	withFakeClock(t, func(t *testing.T, o Options) {
+		o = Options{Dispatcher: o.Dispatcher, MaxAttempts: NoLimit} // with enough workers, and no timeout
+		b := openWithTopics(t, o)
+		log := captureLog(t, b)
+		record(t, b, "a", fail)
+		publish(t, b, "x")
+		for _, topic := range []string{"u", "v"} {
+			require.NoError(t, b.Subscribe(topic, "a", slow(11*time.Second, new(atomic.Int64))))
+			_, err := b.Publish(topic, "x")
+			require.NoError(t, err)
+		}
+		require.NoError(t, b.Close())
+		assert.Contains(t, log.take(), `level=WARN msg="close waits for a topic" topic=u`)
+	})
+}
+
 // Without a clock, a handler often publishes and returns between two polls of the closing.
 func TestClose_FollowsAQuickChain_PS22(t *testing.T) {
 	for _, o := range dispatchers {
@@ -257,6 +275,24 @@ func TestClose_InAHandlerOfAnotherBroker_PS22(t *testing.T) {
 		publish(t, other, "x")
 		require.Equal(t, 1, drain(t, other))
 		assert.EqualValues(t, 2, calls.Load())
+	})
+}
+
+// Only a handler that is still in Close keeps the handlers of other brokers from waiting.
+func TestClose_InAHandler_WaitsForABrokerThatHasClosedAnother_PS22(t *testing.T) {
+	withFakeClock(t, func(t *testing.T, o Options) {
+		b, closed, other := open(t, o), open(t, Options{}), open(t, Options{})
+		a := record(t, b, "a", func(context.Context, Message) error {
+			err := closed.Close()
+			time.Sleep(100 * time.Millisecond)
+			return err
+		})
+		publish(t, b, "x", "y")
+		synctest.Wait()
+		record(t, other, "closes", func(context.Context, Message) error { return b.Close() })
+		publish(t, other, "x")
+		require.Equal(t, 1, drain(t, other))
+		assert.Equal(t, "x1 y1", a.String())
 	})
 }
 
@@ -395,6 +431,74 @@ func TestClose_EndsBesideEndlessRewinds_PS22(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestClose_LimitsTheReplayOfAnIdleSubscription_PS22(t *testing.T) {
+	withEachDispatcher(t, func(t *testing.T, o Options) {
+		b := open(t, o)
+		record(t, b, "a", slow(100*time.Millisecond, new(atomic.Int64)))
+		publish(t, b, slices.Repeat([]string{"x"}, 30)...)
+		deliverAll(t, b)
+		record(t, b, "rewinds", func(context.Context, Message) error {
+			time.Sleep(200 * time.Millisecond) // until a is idle again
+			_, err := b.Seek("t", "a", 0)
+			return err
+		})
+		publish(t, b, "y")
+		assert.InDelta(t, 1.4, timeClose(t, b).Seconds(), 0.2, "the owed work, and a second of the replay")
+	})
+}
+
+// rewinding returns a handler whose first calls take 100 ms, and seek to their own message. The later calls go to next.
+func rewinding(b *Broker, name string, times int, next Handler) Handler {
+	return func(ctx context.Context, m Message) error {
+		if times == 0 {
+			return next(ctx, m)
+		}
+		times--
+		time.Sleep(100 * time.Millisecond)
+		_, err := b.Seek(m.Topic, name, m.Offset)
+		return err
+	}
+}
+
+func TestClose_LimitsAHandlerThatRewindsItself_PS22(t *testing.T) {
+	withEachDispatcher(t, func(t *testing.T, o Options) {
+		b := open(t, o)
+		record(t, b, "a", rewinding(b, "a", 100, confirm))
+		publish(t, b, "x")
+		assert.InDelta(t, 1.2, timeClose(t, b).Seconds(), 0.2, "the owed call, and a second of the replay")
+	})
+}
+
+// The retry of y begins after the time for other work.
+func TestClose_OwesTheMessageAfterARewoundCall_PS22(t *testing.T) {
+	withEachDispatcher(t, func(t *testing.T, o Options) {
+		b := open(t, o)
+		a := record(t, b, "a", rewinding(b, "a", 1, func(_ context.Context, m Message) error {
+			if m.Payload == "y" && m.Attempt == 1 {
+				time.Sleep(time.Minute)
+				return errNo
+			}
+			return nil
+		}))
+		publish(t, b, "x", "y")
+		require.NoError(t, b.Close())
+		assert.Equal(t, "x1 x1 y1 y2", a.String())
+	})
+}
+
+// A replay is other work, so only time limits it. That time gives a failing message no fourth offer.
+func TestClose_Synchronous_CountsOnlyFailedOffers_PS22(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		b := open(t, Options{MaxAttempts: NoLimit})
+		replays := record(t, b, "replays", rewinding(b, "replays", 3, confirm))
+		fails := record(t, b, "fails", fail)
+		publish(t, b, "x", "y")
+		require.NoError(t, b.Close())
+		assert.Equal(t, "x1 x1 x1 x1 y1", replays.String())
+		assert.Equal(t, "x1 x2 x3", fails.String())
+	})
 }
 
 func TestClose_DeliversWhatAHandlerPublishesAfterItHasLeft_PS22(t *testing.T) {

@@ -5,6 +5,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/eventbroker/eventbroker/broker"
 )
 
 // beginWalk returns a new walk and its first delivery, which may be nil.
@@ -56,6 +58,18 @@ func TestEndedWalkGetsNoDelivery(t *testing.T) {
 	require.Nil(t, d)
 	_, d = beginWalk(t, e)
 	assert.NotNil(t, d)
+}
+
+func TestWalkOverIdleTopicsFailsAfterClose(t *testing.T) {
+	e := open(t, Options{})
+	completed, _ := beginWalk(t, e)
+	unused, err := e.Drain()
+	require.NoError(t, err)
+	e.Close()
+	_, err = unused.Next(100)
+	require.ErrorIs(t, err, broker.ErrClosed)
+	_, err = completed.Next(100)
+	assert.NoError(t, err, "this walk has reached its end before")
 }
 
 func TestConfirmPassesOverTheCursorOfAnotherWalk(t *testing.T) {
