@@ -5,8 +5,21 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"pgregory.net/rapid"
 )
+
+func TestIndexSetSearchesAcrossTheEndOfAWord(t *testing.T) {
+	var set indexSet
+	for _, n := range []int{1, 63, 66, 128} {
+		set.add(n)
+	}
+	for from, want := range map[int]int{0: 1, 63: 63, 64: 66, 65: 66, 67: 128, 128: 128} {
+		member, found := set.next(from)
+		assert.True(t, found, "from %d", from)
+		assert.Equal(t, want, member, "from %d", from)
+	}
+}
 
 func TestIndexSetAgreesWithAMap(t *testing.T) {
 	// Numbers around the ends of the words of four levels.
