@@ -20,6 +20,7 @@ broker/assign:
     reader.count: {survivors: 1, why: callers ignore the result after an error}
     writer.count: {survivors: 2, why: "a case would need 2,147,483,647 items"}
     writer.nullableBytes: {survivors: 1, why: a case would need 2 GiB of bytes}
+    subscribe: {survivors: 2, why: "any negative owner will do, and the capacity only saves allocations"}
 
 broker/assign/cmd/rangeassign:
   package: {why: it is a command that no adapter calls, tests: [broker/assign/cmd/rangeassign]}
@@ -55,6 +56,7 @@ broker/event:
     isRejection: {survivors: 2, why: "gap: the exact limit of wrapped errors"}
     serviceMember.JoinWarning: {survivors: 1, why: "gap: the other groups in the warning about missed records"}
     serviceMember.TakeUnlogged: {survivors: 5, why: "gap: a dead letter that is gone, damaged, or directly behind another"}
+    Broker.readFailures: {survivors: 1, why: each call that succeeds sets the count}
 
 broker/event/internal/base:
   functions:
@@ -331,6 +333,10 @@ broker/event/internal/core:
     entry.indexNumber: {survivors: 3, why: "only saves time"}
     window.entriesWithID: {survivors: 2, why: "only saves time"}
     window.findHeldBack: {survivors: 5, why: "gap: which blocks it reads, and in which order"}
+    keyMerge.addEntry: {survivors: 1, why: the search gives the same result for one record}
+    topicState.countSkipped: {survivors: 1, why: "only saves time, because a window's records are all before the committed offset"}
+    delayList.remove: {survivors: 1, why: only saves time}
+    deliveryState.findRedelivery: {survivors: 2, why: "a query causes no quarantine, and the caller asks only for a redelivery that exists"}
 
 broker/event/internal/inspect:
   functions:
@@ -437,3 +443,5 @@ broker/pubsub/engine:
     topic.backOff: {survivors: 3, why: the needless timer wakes nothing}
     topic.stopBackoff: {survivors: 1, why: a timer that has been replaced does nothing}
     Walk.moveOn: {survivors: 6, why: "the general way gives the same results, more slowly"}
+    indexSet.next: {survivors: 1, why: callers ignore the member if none is found}
+    topic.trim: {survivors: 1, why: a log of exactly the limit has nothing to remove}
