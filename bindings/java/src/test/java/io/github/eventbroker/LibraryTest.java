@@ -132,7 +132,9 @@ class LibraryTest {
         builder.command().add(program.getName());
         builder.environment().put("EVENTBROKER_LIBRARY", library);
         builder.environment().put("LOCALAPPDATA", folder.toString());
-        return builder.redirectErrorStream(true).start();
+        Process child = builder.redirectErrorStream(true).start();
+        Runtime.getRuntime().addShutdownHook(new Thread(child::destroyForcibly)); // a hanging child ignores SIGTERM
+        return child;
     }
 
     static String outputOf(Process child) throws Exception {
