@@ -73,7 +73,9 @@ func TestReplica_JoinsLate(t *testing.T) {
 	l, records := truncatedLog(t, url)
 	noSnapshots := ReplicaOptions{SnapshotBytes: 1 << 30}
 	fromNewest := startReplica(t, url, noSnapshots)
-	save(t, l, fromNewest.core.Status().Position, "\x01damaged")
+	index, _, err := l.readIndex(testContext(t))
+	require.NoError(t, err)
+	require.NoError(t, purge(testContext(t), l.snapshots, jetstream.WithPurgeSubject(index[0].Subject)))
 	fromOlder := startReplica(t, url, noSnapshots)
 	eventually(t, func() bool { return fromNewest.core.Status() == fromOlder.core.Status() })
 	require.Equal(t, records, publish(t, connect(t, url, Security{}), "a"))
