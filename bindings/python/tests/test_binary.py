@@ -209,3 +209,15 @@ def test_kafka_limits() -> None:
     assert given.messages[0].topic == name
     with pytest.raises(ValueError, match="capacity_per_partition"):
         EventBroker(1001)
+
+
+@pytest.mark.parametrize("binary", [False, True])
+def test_a_poll_has_payloads_beyond_the_usual_buffer(binary: Any) -> None:
+    texts = ["ä" * 40_000, "", "b" * 70_000]
+    payloads: list[Any] = [text.encode() for text in texts] if binary else [*texts]
+    with EventBroker(10, max_payload=80_000, binary=binary) as broker:
+        broker.create("t", 3)
+        broker.join("t", "g", "m")
+        for partition, payload in enumerate(payloads):
+            broker.publish("t", partition, payload)
+        assert [record.payload for record in broker.poll("t", "g", "m", 3)] == payloads

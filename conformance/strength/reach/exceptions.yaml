@@ -18,6 +18,8 @@ python:
   test_subclasses_of_str_count_by_their_value: ["words.py int32s:", "words.py texts: for"]
   test_at: [PathLike]
   test_what_follows_a_text_that_is_too_long_is_not_copied: [size > EVENT_MAX_PAYLOAD]
+  test_a_batch_is_not_read_beyond_its_limit_in_bytes: [done < encoder->count, total > EVENT_MAX_BATCH_BYTES]
+  test_a_poll_has_payloads_beyond_the_usual_buffer: ["_read_payloads: if ends[-1] > _SIZE"]
   test_a_result_may_be_larger_than_expected: [abi.assign_range, return EB_BUFFER_TOO_SMALL]
   test_a_key_that_would_change_is_refused: ["json_payload.py _check_keys:", _get_key_finder, "json_payload.py _get_encoder:"]
   test_threads_share_neither_decimals_nor_the_async_library: ["worker.py _belongs_to_thread:"]
@@ -72,6 +74,8 @@ python:
     ["user_loop.py cancel_calls:", "pubsub.py adrain: if self._has_threads"]
   test_an_async_handler_does_not_wait_for_its_own_loop: ["user_loop.py needs_package_loop:"]
   test_a_blocking_call_of_serve_raises: ["advanced.py wait_idle: if in_loops", "sending.py wait_for_room: if in_loops"]
+  test_a_service_closes_beside_a_handler_in_the_loop_that_it_blocks:
+    ["service.py _find_blocked: for", "user_loop.py has_call_on_this_thread:", "task_service.py list_blocked:"]
   test_a_blocking_loop_raises: ["records.py _check_blocking:"]
   test_handlers_outlive_their_loop: ["service.py __init__: if self._place.own", "service.py _is_of:"]
   test_publish_takes_json: ["publish: if json is not"]
