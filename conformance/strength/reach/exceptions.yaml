@@ -112,6 +112,7 @@ cpp:
   NoHandlerBeginsAfterUnsubscribe: [EB_PUBSUB_NOT_CALLED]
   DrainContinuesAfterAFullDisk: ["delivery.hpp drain:"]
   ReplacesLateThreads: [start_another(, replaces_missing]
+  IdleThreadsFreeTheFramesOfLargeMessages: ["host.hpp take: } try { frame.enlarge()"]
   GetsEveryKindOfEntry: [logger.hpp]
 
 java:
