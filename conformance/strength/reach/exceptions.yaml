@@ -118,6 +118,7 @@ cpp:
 java:
   aConsumerKnowsItsPartitions: [Rebalance, "Topic.java join:"]
   atTakesAPath: [at(Path]
+  theLibraryRefusesWhatIsNotCopied: ["publishMany: if (total > Abi.EVENT_MAX_BATCH_BYTES)"]
   aBorrowedBrokerPublishesButCallsNoHandlers: [private PubSub(, private MessageBroker(, if (borrowed]
   aPublisherGivesUpAfterTheBlockTimeout: [turn.tryLock(]
   aParallelStreamDoesNotAcknowledgeAhead: [spliterator()]
