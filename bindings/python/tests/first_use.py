@@ -52,7 +52,7 @@ def try_out(folder: Path, install: list[str]) -> None:
         assert re.search(r"\bbilling\b", status)
     # Windows has no zones that Go can read, so the command must bring them.
     start = ("--start", "2026-07-01 02:00 Europe/Berlin", "--json")
-    created = run(*commands[0], "create", "orders.db", "orders", "report", *start, folder=folder)
+    created = run(*commands[0], "create", "orders.db", "refunds", "report", *start, folder=folder)
     assert '"2026-07-01T00:00:00Z"' in created
     run(*pip, "uninstall", "--yes", "eventbroker")
     assert list(environment.rglob("*eventbroker*")) == []
