@@ -59,7 +59,9 @@ def path(tmp_path: Path) -> Path:
 def run_python() -> Callable[..., subprocess.CompletedProcess[str]]:
     """Run a program in a new interpreter with the same package. It can import these modules."""
 
-    def run(program: str, flags: int = 0, **environment: str) -> subprocess.CompletedProcess[str]:
+    def run(
+        program: str, flags: int = 0, timeout: float = PROGRAM_HANG, **environment: str
+    ) -> subprocess.CompletedProcess[str]:
         package = str(Path(eventbroker.__file__).parents[1])
         tests = str(Path(__file__).parent)
         found = os.pathsep.join(filter(None, [package, tests, os.environ.get("PYTHONPATH")]))
@@ -69,7 +71,7 @@ def run_python() -> Callable[..., subprocess.CompletedProcess[str]]:
             capture_output=True,
             encoding="utf-8",
             creationflags=flags,
-            timeout=PROGRAM_HANG,
+            timeout=timeout,
             check=False,
         )
 

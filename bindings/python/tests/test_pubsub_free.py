@@ -136,7 +136,7 @@ def test_an_idle_lane_frees_the_buffer_of_a_large_message(lanes: int) -> None:
 @pytest.mark.skipif(sys.platform != "linux", reason="reads /proc")
 @pytest.mark.parametrize("dispatcher", DISPATCHERS)
 def test_memory_comes_back(run_python: RunPython, dispatcher: str) -> None:
-    done = run_python(f"""
+    program = f"""
 import logging, os
 from eventbroker import PubSub
 from test_pubsub_free import WAYS, end_in
@@ -147,6 +147,7 @@ with PubSub(dispatcher="{dispatcher}") as b:
     before = resident()
     for n in range(100_000): end_in(WAYS[n % len(WAYS)], b, f"s{{n}}")
     print((resident() - before) / 1e6)
-""")
+"""
+    done = run_python(program, timeout=570)  # seconds; lanes needs three minutes of a slow core
     assert (done.stderr, done.returncode) == ("", 0)
     assert float(done.stdout) < 10
